@@ -7,6 +7,7 @@
 #![allow(clippy::unwrap_used, reason = "a panic is how a test reports")]
 
 mod access_commands;
+mod backlog;
 mod bench;
 mod clocks;
 mod command_line;

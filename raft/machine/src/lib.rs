@@ -46,6 +46,7 @@ pub use base::row;
 pub use base::row::{DeferredRows, Delta, LoadError, Row, RowValue};
 pub use base::run::Run;
 pub use base::skip::Skip;
+pub use base::summary::ChunkSummary;
 pub use base::tier;
 pub use base::window::WindowStats;
 pub use kind::MachineKind;

@@ -8,6 +8,8 @@ use openraft::LogIdOptionExt;
 use openraft::async_runtime::WatchReceiver;
 
 use super::{Group, ProposeError};
+use crate::machine::Machine;
+use crate::machine::queue::Queue;
 use crate::types::{LogIndex, MachineKind};
 
 /// The limit on checkpointed entries that are kept for lagging followers, in bytes.
@@ -114,8 +116,14 @@ impl Group {
         self.log.bytes_since_purge() <= KEPT_BYTES_MAX.min(checkpoint_bytes)
             && self.replica.senders().is_empty()
             && !self.keeps_uploaded_blocks()
+            && !self.wants_checkpoint()
             && !(self.is_buffer() && self.uncovered_bytes() > BUFFER_BYTES_MAX)
             && !(self.kind == MachineKind::Video && self.uncovered_bytes() > VIDEO_BYTES_MAX)
+    }
+
+    fn wants_checkpoint(&self) -> bool {
+        let wants = |machine: &Machine| machine.as_queue().is_some_and(Queue::wants_checkpoint);
+        self.kind == MachineKind::Queue && self.replica.read(wants)
     }
 
     fn is_buffer(&self) -> bool {
@@ -169,6 +177,9 @@ impl Group {
             self.purge_checkpointed(keep_bytes, pressure == Pressure::Critical)
                 .await?;
             return self.checkpoint().await;
+        }
+        if self.wants_checkpoint() {
+            self.checkpoint().await?;
         }
         let mut keep_bytes = KEPT_BYTES_MAX.min(checkpoint_bytes);
         let mut checkpoint_bytes = checkpoint_bytes;

@@ -37,6 +37,45 @@ fn load(store: &BlobStore) -> Machine {
         .expect("what was written can be loaded")
 }
 
+/// Makes a machine's messages cold, by checkpoints and restarts.
+pub(crate) struct Checkpoints {
+    store: BlobStore,
+    random: Random,
+    is_first: bool,
+    _directory: tempfile::TempDir,
+}
+
+impl Checkpoints {
+    pub(crate) fn new(seed: u64) -> Checkpoints {
+        let directory = tempfile::tempdir().expect("there is room");
+        let options = BlobOptions {
+            chunk_span: 300,
+            file_bytes: 100_000,
+            ..OPTIONS
+        };
+        let rows = Arc::new(MemoryStore::default());
+        let store = BlobStore::open(rows, Arc::new(StdDisk), directory.path(), options);
+        Checkpoints {
+            store: store.expect("the directory can be read"),
+            random: Random(!seed),
+            is_first: true,
+            _directory: directory,
+        }
+    }
+
+    pub(crate) fn perhaps(&mut self, machine: &mut Machine) {
+        if self.random.chance(25) {
+            let mut delta = machine.take_delta();
+            delta.clear |= std::mem::take(&mut self.is_first);
+            let stored = self.store.write(GROUP, Bytes::new(), delta);
+            machine.release(stored.expect("the store works"), 0);
+            if self.random.chance(30) {
+                *machine = load(&self.store);
+            }
+        }
+    }
+}
+
 /// Gives the store a state in parts, in which some rows come twice and some only to go again.
 fn put_together(store: &BlobStore, random: &mut Random, rows: Vec<Row>) -> Machine {
     let mut part = Delta {

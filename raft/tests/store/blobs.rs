@@ -245,6 +245,7 @@ fn a_list_that_names_less_than_a_payload_is_rejected() {
             file: StdDisk.open(&dir.path().join("file"), true).unwrap(),
             list: list.into(),
             run: None,
+            summary: None,
             first: 1,
             live,
             histories: Default::default(),

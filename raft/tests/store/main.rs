@@ -17,6 +17,7 @@ use raft::store::{
 };
 use raft::types::GroupId;
 
+mod backlog;
 mod blobs;
 mod churn;
 #[path = "../common/cipher.rs"]

@@ -15,6 +15,7 @@ use crate::base::message::Message;
 use crate::base::message_row::MessageRow;
 use crate::base::payload::{Label, Payload, Stored};
 use crate::base::run::Run;
+use crate::base::summary::ChunkSummary;
 
 /// The size of a list entry, without its group name.
 pub(super) const ENTRY_BYTES: usize = 8 + 8 + 4 + 4 + 2;
@@ -127,6 +128,8 @@ pub struct Chunk {
     pub list: Bytes,
     /// Set if the chunk is a run. The list is then empty here.
     pub run: Option<Arc<Run>>,
+    /// If set, it stands in for the list.
+    pub summary: Option<ChunkSummary>,
     /// The first sequence that it may have; [`Chunk::live`] counts from there.
     pub first: u64,
     /// Which messages are still there.
@@ -138,16 +141,11 @@ pub struct Chunk {
 impl Chunk {
     /// Its messages by sequence, as far as they are still there.
     pub(crate) fn messages(mut self) -> impl Iterator<Item = Result<(u64, Message), LoadError>> {
-        std::iter::from_fn(move || {
-            loop {
-                if self.list.is_empty() {
-                    return None;
-                }
-                match self.next() {
-                    Ok((sequence, _)) if !self.live.has(sequence.wrapping_sub(self.first)) => {}
-                    other => return Some(other),
-                }
-            }
+        let summary = (self.summary.take()).map_or_else(|| ChunkSummary::of_list(&self.list), Ok);
+        let count = summary.as_ref().map_or(1, ChunkSummary::count);
+        (0..count).filter_map(move |index| match &summary {
+            Ok(summary) => self.message(summary, index),
+            Err(error) => Some(Err(error.clone())),
         })
     }
 
@@ -157,19 +155,21 @@ impl Chunk {
             .map(|message| message.map(|(sequence, message)| (sequence, MessageRow::new(&message))))
     }
 
-    fn next(&mut self) -> Result<(u64, Message), LoadError> {
-        let (sequence, sent, at, length, group) = entry(&mut self.list)?;
-        let group = self.list.split_to(group);
-        let group = std::str::from_utf8(&group).map_err(|_| damaged())?;
-        let payload = Payload::OnDisk(Stored {
-            file: self.file.clone(),
-            at,
-            length,
-            sent,
-            label: Label::of_group(group),
-        });
-        let history = self.histories.remove(&sequence);
-        Ok((sequence, MessageRow::restore(payload, history)?))
+    /// The message of an entry, if it is live.
+    fn message(
+        &mut self,
+        summary: &ChunkSummary,
+        index: u64,
+    ) -> Option<Result<(u64, Message), LoadError>> {
+        let sequence = summary.sequence(index);
+        self.live.has(sequence.wrapping_sub(self.first)).then(|| {
+            if !Stored::may_have(summary.length(index)) {
+                return Err(damaged());
+            }
+            let payload = Payload::OnDisk(summary.stored(index, &self.file));
+            let history = self.histories.remove(&sequence);
+            Ok((sequence, MessageRow::restore(payload, history)?))
+        })
     }
 }
 
@@ -229,6 +229,11 @@ impl Bits {
     /// How many numbers are in it.
     pub fn count(&self) -> u64 {
         self.0.iter().map(|byte| u64::from(byte.count_ones())).sum()
+    }
+
+    /// Whether it has exactly the numbers below `end`.
+    pub(crate) fn is_all_below(&self, end: u64) -> bool {
+        self.count() == end && !(end..self.0.len() as u64 * 8).any(|number| self.has(number))
     }
 
     /// The numbers in it.

@@ -73,6 +73,7 @@ pub(crate) struct History {
 }
 
 /// A message in the backlog. It holds its [`History`] in a form that is a third smaller.
+#[derive(Clone)]
 pub(crate) struct Message {
     payload: Payload,
     /// The end of its timer or, if it is ready, its [`Turn`].
@@ -142,6 +143,24 @@ impl Message {
 
     pub(crate) fn payload(&self) -> &Payload {
         &self.payload
+    }
+
+    /// Whether it equals a new, ready message with its payload.
+    pub(crate) fn is_pristine(&self) -> bool {
+        matches!(
+            self,
+            Message {
+                payload: _,
+                until: 0,
+                first_received: Millis(0),
+                last_received: Millis(0),
+                receive_count: 0,
+                kind: StateKind::Ready,
+                changed: false,
+                touched: false,
+                is_late: false,
+            }
+        )
     }
 
     /// Its position in the age index.

@@ -23,5 +23,6 @@ pub mod row;
 pub(crate) mod run;
 pub(crate) mod settings;
 pub(crate) mod skip;
+pub(crate) mod summary;
 pub mod tier;
 pub(crate) mod window;

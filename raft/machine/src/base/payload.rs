@@ -18,7 +18,7 @@ use super::message_id::MessageId;
 use super::run::Run;
 
 /// The estimated memory of a message, excluding its payload.
-const OVERHEAD_BYTES: u64 = 150;
+pub(crate) const OVERHEAD_BYTES: u64 = 150;
 
 /// The parts of a payload before they are packed.
 pub(crate) struct PayloadFields<'a> {

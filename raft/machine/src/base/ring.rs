@@ -178,6 +178,11 @@ impl<T: Clone> Ring<T> {
         (self.end() - self.saved.end.max(self.first)) as usize
     }
 
+    /// How many entries of the last cut are gone.
+    pub(crate) fn gone_entries(&self) -> usize {
+        self.first.min(self.saved.end).saturating_sub(self.saved.start) as usize
+    }
+
     /// A ring of loaded entries, which must be all up to `end`. They count as saved.
     pub(crate) fn load(mut entries: Vec<(u64, T)>, end: u64) -> Result<Ring<T>, LoadError> {
         if end >= NUMBERS_END {

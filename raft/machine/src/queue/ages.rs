@@ -12,6 +12,7 @@ use std::ops::Range;
 
 use raft_types::Millis;
 
+use super::sequences::split;
 use crate::base::message::{At, MessageState};
 
 /// Sequences of a block.
@@ -53,6 +54,21 @@ impl Ages {
         let is_late = sent < self.newest;
         self.newest = self.newest.max(sent);
         is_late
+    }
+
+    /// A message that was sent before this time would be late.
+    pub(super) fn newest(&self) -> Millis {
+        self.newest
+    }
+
+    /// Adds and counts ready messages with the highest sequences so far. None may be late.
+    pub(super) fn put_ready(&mut self, sequences: Range<u64>, sent: impl Fn(u64) -> Millis) {
+        for part in split(sequences, BLOCK) {
+            self.newest = sent(part.end - 1);
+            let block = self.blocks.entry(part.start / BLOCK).or_default();
+            block.newest = self.newest;
+            block.states.ready += (part.end - part.start) as usize;
+        }
     }
 
     /// Counts a message in this state.

@@ -4,12 +4,15 @@
 //! same receipts and deadlines, if they are still in flight. If none is, it is a new receive. An
 //! empty receive is not cached.
 
+use std::ops::Range;
+
 use bytes::{Buf, BufMut, Bytes};
 use prost::Message as _;
+use raft_types::Millis;
 
-use super::send;
+use super::{ApplyContext, send};
 use crate::base::dedup::Original;
-use crate::base::message_id::MessageId;
+use crate::base::message_id::{MessageId, message_id};
 use crate::base::row::LoadError;
 use crate::base::window::Remember;
 use crate::command::queue::{
@@ -28,6 +31,12 @@ pub(super) enum CachedReply {
     SentOne(Original),
     /// The reply to a send.
     Sent(Box<[Original]>),
+    /// From level 17, the reply to a send without duplicates. Its ids are derived again.
+    SentRun {
+        context: ApplyContext,
+        first: u64,
+        count: u8,
+    },
     /// The deliveries of a receive.
     Received(Box<[Receipt]>),
     /// The reply to a selection.
@@ -61,6 +70,24 @@ impl CachedReply {
         }
     }
 
+    /// The short form of the reply to a batch, if all its messages were `added`.
+    pub(super) fn of_run(
+        answer: &QueueAnswer,
+        context: ApplyContext,
+        added: Range<u64>,
+    ) -> Option<CachedReply> {
+        let QueueAnswer::Sent(sent) = answer else {
+            return None;
+        };
+        let (first, count) = (added.start, u8::try_from(added.end - added.start).ok()?);
+        let is_run = count > 1 && sent.entries.len() == usize::from(count);
+        is_run.then_some(CachedReply::SentRun {
+            context,
+            first,
+            count,
+        })
+    }
+
     /// Rebuilds the first reply, if it matches this operation. `held` returns a delivery that is
     /// still in flight.
     pub(super) fn again(
@@ -78,6 +105,21 @@ impl CachedReply {
                 Some(QueueAnswer::Sent(Sent {
                     entries: sent.iter().map(SentEntry::from).collect(),
                 }))
+            }
+            (
+                &CachedReply::SentRun {
+                    context,
+                    first,
+                    count,
+                },
+                _,
+            ) => {
+                let originals =
+                    (first..first.saturating_add(count.into())).map(|sequence| Original {
+                        id: message_id(context.seed, context.now, sequence),
+                        sequence,
+                    });
+                CachedReply::Sent(originals.collect()).again(op, held)
             }
             (CachedReply::Fenced, QueueOp::Send(_) | QueueOp::Fence(_)) => {
                 Some(QueueAnswer::Rejected(Outcome::Fenced.into()))
@@ -127,13 +169,13 @@ fn original(entry: &SentEntry) -> Original {
 /// The encoded form. Exactly one kind is set, and its lists run in parallel.
 #[derive(Clone, PartialEq, prost::Message)]
 struct CachedReplyRecord {
-    /// 1 sent, 2 received, 3 outcomes, 4 fenced, 5 selected.
+    /// 1 sent, 2 received, 3 outcomes, 4 fenced, 5 selected, 6 a sent run.
     #[prost(uint32, tag = "1")]
     kind: u32,
     /// Sent: 16 bytes for each.
     #[prost(bytes = "bytes", tag = "2")]
     message_ids: Bytes,
-    /// Sent and received.
+    /// Sent and received. A sent run has its seed, time, first sequence and count here.
     #[prost(uint64, repeated, tag = "3")]
     sequences: Vec<u64>,
     /// Received.
@@ -169,6 +211,14 @@ impl Remember for CachedReply {
                 record.kind = 3;
                 record.outcomes = outcomes.to_vec();
             }
+            &CachedReply::SentRun {
+                context,
+                first,
+                count,
+            } => {
+                record.kind = 6;
+                record.sequences = vec![context.seed, context.now.0, first, count.into()];
+            }
             CachedReply::Fenced => record.kind = 4,
             CachedReply::Selected(entries) => {
                 record.kind = 5;
@@ -180,7 +230,7 @@ impl Remember for CachedReply {
 
     fn heap_bytes(&self) -> u64 {
         let bytes = match self {
-            CachedReply::SentOne(_) | CachedReply::Fenced => 0,
+            CachedReply::SentOne(_) | CachedReply::SentRun { .. } | CachedReply::Fenced => 0,
             CachedReply::Sent(sent) => size_of_val(&**sent),
             CachedReply::Received(receipts) => size_of_val(&**receipts),
             CachedReply::Outcomes(outcomes) => size_of_val(&**outcomes),
@@ -192,6 +242,15 @@ impl Remember for CachedReply {
     fn from_bytes(bytes: &Bytes) -> Result<CachedReply, LoadError> {
         let mut record = CachedReplyRecord::decode(bytes.clone())
             .map_err(|error| LoadError::undecodable(tables::INVOCATIONS, error))?;
+        if let (6, &[seed, now, first, count @ 0..=255]) = (record.kind, &record.sequences[..]) {
+            let (now, count) = (Millis(now), count as u8);
+            let context = ApplyContext { now, seed };
+            return Ok(CachedReply::SentRun {
+                context,
+                first,
+                count,
+            });
+        }
         let sequences = record.sequences.into_iter();
         match record.kind {
             1 if record.message_ids.len() == sequences.len() * size_of::<MessageId>() => {
@@ -209,12 +268,12 @@ impl Remember for CachedReply {
             3 => Ok(CachedReply::Outcomes(record.outcomes.into())),
             4 => Ok(CachedReply::Fenced),
             5 => Ok(CachedReply::Selected(record.selected.into())),
-            1 | 2 => Err(LoadError::Damaged(
+            1 | 2 | 6 => Err(LoadError::Damaged(
                 "a cached reply's lists differ in length".into(),
             )),
             0 => Err(LoadError::Damaged("a cached reply has no kind".into())),
             kind => Err(LoadError::TooNew(format!(
-                "a cached reply of kind {kind}, and this version knows 1 to 5"
+                "a cached reply of kind {kind}, and this version knows 1 to 6"
             ))),
         }
     }

@@ -14,12 +14,13 @@
 //! deliveries, then age. Each message of a receive is chosen as if the earlier ones were already in
 //! flight. At most 18 tenants can be noisy, so only the head of the line is examined.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque, btree_set};
-use std::iter::Copied;
+use std::collections::{BTreeMap, VecDeque};
+use std::ops::Range;
 use std::sync::Arc;
 
 use raft_types::planted::{Bug, planted};
 
+use super::sequences::{self, Sequences};
 use super::view::MessageCounts;
 use crate::base::message::MessageState;
 use crate::base::payload::Payload;
@@ -35,7 +36,7 @@ const DELIVERIES: usize = 100;
 #[derive(Default)]
 pub(super) struct Ready {
     /// Messages without a group, by sequence.
-    alone: BTreeSet<u64>,
+    alone: Sequences,
     /// Messages with a group. Allocated with the first one.
     tenants: Option<Box<Tenants>>,
 }
@@ -56,6 +57,11 @@ impl Ready {
         }
     }
 
+    /// Ready messages without a group arrived.
+    pub(super) fn arrived_alone(&mut self, sequences: Range<u64>) {
+        self.alone.insert_all(sequences);
+    }
+
     /// A message was removed.
     pub(super) fn left(&mut self, payload: &Payload, sequence: u64, state: MessageState) {
         match &mut self.tenants {
@@ -63,7 +69,7 @@ impl Ready {
                 tenants.left(payload.group(), sequence, state)
             }
             _ => {
-                self.alone.remove(&sequence);
+                self.alone.remove(sequence);
             }
         }
     }
@@ -85,7 +91,7 @@ impl Ready {
         if to == MessageState::Ready {
             self.alone.insert(sequence);
         } else {
-            self.alone.remove(&sequence);
+            self.alone.remove(sequence);
         }
     }
 
@@ -107,7 +113,7 @@ impl Ready {
     /// queue. Some tenants are passed over.
     pub(super) fn pick(&self, passed_over: &[String], max: usize, in_flight: usize) -> Vec<u64> {
         let Some(tenants) = &self.tenants else {
-            return self.alone.iter().take(max).copied().collect();
+            return self.alone.iter().take(max).collect();
         };
         let mut contenders = vec![Contender::new(&self.alone, None)];
         let mut quiet = 0;
@@ -178,13 +184,13 @@ impl Ready {
 /// A tenant in one receive; or all messages without a group, which are quiet each.
 struct Contender<'a> {
     next: Option<u64>,
-    later: Copied<btree_set::Iter<'a, u64>>,
+    later: sequences::Iter<'a>,
     usage: Option<Usage>,
 }
 
 impl<'a> Contender<'a> {
-    fn new(ready: &'a BTreeSet<u64>, usage: Option<Usage>) -> Contender<'a> {
-        let mut later = ready.iter().copied();
+    fn new(ready: &'a Sequences, usage: Option<Usage>) -> Contender<'a> {
+        let mut later = ready.iter();
         Contender {
             next: later.next(),
             later,
@@ -225,7 +231,7 @@ pub(super) struct Tenants {
 
 #[derive(Default)]
 struct Tenant {
-    ready: BTreeSet<u64>,
+    ready: Sequences,
     in_flight: usize,
     delayed: usize,
 }
@@ -258,7 +264,7 @@ impl Tenants {
     pub(super) fn by_age(
         &self,
         passed_over: &[String],
-    ) -> impl Iterator<Item = (&BTreeSet<u64>, Usage)> {
+    ) -> impl Iterator<Item = (&Sequences, Usage)> {
         let names = self.heads.values();
         let names = names.filter(|name| !passed_over.iter().any(|passed| **passed == ***name));
         names.map(|name| {
@@ -300,10 +306,10 @@ impl Tenants {
             Some(tenant) => tenant,
             None => self.by_name.entry(name.into()).or_default(),
         };
-        let (head, ready) = (tenant.ready.first().copied(), tenant.ready.len());
+        let (head, ready) = (tenant.ready.first(), tenant.ready.len());
         change(tenant);
         self.ready = self.ready + tenant.ready.len() - ready;
-        let new_head = tenant.ready.first().copied();
+        let new_head = tenant.ready.first();
         let is_gone = tenant.ready.is_empty() && tenant.in_flight + tenant.delayed == 0;
         if head != new_head {
             let known = head.and_then(|head| self.heads.remove(&head));
@@ -335,7 +341,7 @@ impl Tenant {
     fn take(&mut self, sequence: u64, state: MessageState) {
         match state {
             MessageState::Ready => {
-                self.ready.remove(&sequence);
+                self.ready.remove(sequence);
             }
             MessageState::InFlight(_) => self.in_flight -= 1,
             MessageState::Delayed(_) => self.delayed -= 1,

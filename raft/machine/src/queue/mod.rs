@@ -40,6 +40,7 @@ mod fair;
 mod group_stats;
 mod machine;
 mod message_groups;
+mod messages;
 mod moves;
 mod outbox;
 mod pages;
@@ -53,6 +54,7 @@ mod retention;
 mod rows;
 mod selection;
 mod send;
+mod sequences;
 #[cfg(test)]
 mod testing;
 mod timers;
@@ -149,6 +151,7 @@ impl Queue {
             bytes => bytes,
         };
         self.invocations.limit(idempotency::limits(remember_bytes));
+        self.timers_handled += u64::from(self.windows_expire_at().is_some_and(|at| at <= now));
         self.invocations.expire(now);
         self.deduplication.expire(now);
         self.attempts.expire(now);
@@ -209,8 +212,11 @@ impl Queue {
             op,
             QueueOp::Delete(_) | QueueOp::Configure(_) | QueueOp::SetLevel(_)
         );
+        let first = self.next_sequence;
         let answer = self.perform(context, op);
-        if worth_remembering && let Some(remembered) = CachedReply::of(&answer) {
+        let run = CachedReply::of_run(&answer, context, first..self.next_sequence);
+        let run = run.filter(|_| self.level >= Level::SEVENTEEN);
+        if worth_remembering && let Some(remembered) = run.or_else(|| CachedReply::of(&answer)) {
             self.invocations.record(key, context.now, remembered);
         }
         answer

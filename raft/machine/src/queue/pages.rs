@@ -66,11 +66,6 @@ impl<T> Pages<T> {
         Some(value)
     }
 
-    /// All values in order.
-    pub(super) fn iter(&self) -> impl Iterator<Item = (u64, &T)> {
-        self.iter_from(0)
-    }
-
     /// All values in order, from a sequence on.
     pub(super) fn iter_from(&self, sequence: u64) -> impl Iterator<Item = (u64, &T)> {
         let pages = self.pages.range(locate(sequence).0..);
@@ -81,16 +76,6 @@ impl<T> Pages<T> {
                 .filter_map(|(at, slot)| Some((at, slot.as_ref()?)))
         });
         values.skip_while(move |(at, _)| *at < sequence)
-    }
-
-    /// Takes all values out, in order.
-    pub(super) fn into_values(self) -> impl Iterator<Item = (u64, T)> {
-        self.pages.into_iter().flat_map(|(number, page)| {
-            let first = number * SLOTS as u64;
-            (first..)
-                .zip(page.slots)
-                .filter_map(|(at, slot)| Some((at, slot?)))
-        })
     }
 }
 

@@ -13,14 +13,14 @@ use super::{Queue, Unread};
 use crate::base::message::{Message, MessageState};
 
 /// What is known of a message without its payload.
-#[derive(Clone, Copy, Debug)]
-pub struct Listed<'a> {
+#[derive(Clone, Debug)]
+pub struct Listed {
     /// Its sequence in the partition.
     pub sequence: u64,
     /// When it was sent.
     pub sent: Millis,
     /// Its message group; empty for none.
-    pub group: &'a str,
+    pub group: String,
     /// Its approximate size.
     pub bytes: u64,
     /// Whether it has expired, or is on its way to another queue.
@@ -59,16 +59,16 @@ pub struct GroupLock {
 
 impl Queue {
     /// The messages from a sequence on, as a batch at `now` would find them.
-    pub fn list(&self, from: u64, now: Millis) -> impl Iterator<Item = Listed<'_>> {
+    pub fn list(&self, from: u64, now: Millis) -> impl Iterator<Item = Listed> {
         let now = self.clock.clamp(now);
         self.backlog.iter_from(from).map(move |(sequence, message)| {
             let (payload, state) = (message.payload(), message.state());
             Listed {
                 sequence,
                 sent: payload.sent(),
-                group: payload.group(),
+                group: payload.group().to_owned(),
                 bytes: payload.approximate_bytes(),
-                is_gone: state == MessageState::Leaving || self.is_expired(message, now),
+                is_gone: state == MessageState::Leaving || self.is_expired(&message, now),
                 is_in_flight: state.is_in_flight_at(now),
                 hidden_until: state.until().filter(|until| *until > now),
             }
@@ -92,9 +92,9 @@ impl Queue {
         let timers = || self.backlog.timers.within(running, Bound::Unbounded);
         let ends = timers().take(timers_max).chain(timers().rev().take(timers_max));
         let ends: BTreeSet<(Millis, u64)> = ends.collect();
-        let holds = |m: &&Message| m.state().is_in_flight_at(now) && !self.is_expired(m, now);
+        let holds = |m: &Message| m.state().is_in_flight_at(now) && !self.is_expired(m, now);
         let lock = |(until, sequence): (Millis, u64)| {
-            let message = self.backlog.get(sequence).filter(holds)?;
+            let message = self.backlog.get(sequence).filter(|message| holds(message))?;
             let name = message.payload().group();
             let (group, history) = (groups.get(name)?, message.history());
             let waiting = (group.members().len() - group.in_flight()) as u64;

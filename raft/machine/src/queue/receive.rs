@@ -152,10 +152,12 @@ impl Queue {
     /// Evicts payloads that are now in files, except the first `front`, which are delivered next.
     pub(super) fn release_payloads(&mut self, stored: Vec<(u64, Stored)>, front: u64) {
         let first = self.backlog.iter().next().map_or(0, |(sequence, _)| sequence);
+        let sequences = stored.iter().map(|(sequence, _)| *sequence).collect();
         for (sequence, stored) in stored {
             let may = sequence >= first.saturating_add(front);
             self.backlog.release(sequence, stored, may);
         }
+        self.backlog.freeze(sequences);
     }
 }
 

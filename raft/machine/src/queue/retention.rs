@@ -9,6 +9,8 @@
 //! between queues at that time are exempt. A message that arrives already expired stays until the
 //! next batch.
 
+use std::borrow::Cow;
+
 use prost::Message as _;
 use raft_types::Millis;
 
@@ -75,9 +77,9 @@ impl Queue {
     }
 
     /// A message, unless it is stale.
-    pub(super) fn within_reach(&self, sequence: u64) -> Option<&Message> {
+    pub(super) fn within_reach(&self, sequence: u64) -> Option<Cow<'_, Message>> {
         let message = self.backlog.get(sequence)?;
-        (!self.is_stale(message)).then_some(message)
+        (!self.is_stale(&message)).then_some(message)
     }
 
     /// The number of stale messages in each state.
@@ -102,7 +104,7 @@ impl Queue {
     }
 
     /// Messages that are too old at `now` but still here, the oldest first.
-    pub(super) fn expired(&self, now: Millis) -> impl Iterator<Item = (u64, &Message)> {
+    pub(super) fn expired(&self, now: Millis) -> impl Iterator<Item = (u64, Cow<'_, Message>)> {
         let until = self.expired_until(now).into_iter();
         until.flat_map(|until| self.backlog.sent_until(until))
     }

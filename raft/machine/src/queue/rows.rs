@@ -3,6 +3,7 @@
 //! A large cut is taken in portions, with entries applied in between. A row that changes again
 //! appears in a later portion, so the latest version of each row forms the cut.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use bytes::Bytes;
@@ -33,6 +34,9 @@ use crate::tables;
 
 /// The version of the rows' format. Rises when older code could no longer read them.
 const FORMAT: u32 = 1;
+
+/// A backlog of more messages is long. It wants a checkpoint after as many changes of one kind.
+const LONG: usize = 65_536;
 
 /// Changes since the last cut that the parts do not track themselves.
 #[derive(Default)]
@@ -256,11 +260,6 @@ impl Queue {
             }
         }
         let meta = meta.ok_or_else(|| LoadError::Damaged("the meta row is missing".into()))?;
-        for chunk in chunks {
-            for message in chunk.messages() {
-                messages.push(message?);
-            }
-        }
         Ok(Queue {
             clock: Clock::at(Millis(meta.now_ms)),
             level: Level(meta.level),
@@ -276,7 +275,7 @@ impl Queue {
             gone_until: meta.gone_until_ms.map(Millis),
             judged_at: Millis::default(),
             redelay: meta.redelay,
-            backlog: load_backlog(&meta, messages, outbox)?,
+            backlog: load_backlog(&meta, messages, chunks, outbox)?,
             deduplication: deduplication.finish(meta.deduplication_end)?,
             attempts: attempts.finish(meta.attempts_end)?,
             invocations: invocations.finish(meta.invocations_end)?,
@@ -330,6 +329,20 @@ impl Queue {
         self.backlog.changes.saved_end = end;
     }
 
+    /// Whether a long backlog has changed enough for a checkpoint, however short its log is. Only a
+    /// checkpoint makes messages cold, and a restart must repeat all that came after it.
+    pub fn wants_checkpoint(&self) -> bool {
+        let changes = &self.backlog.changes;
+        let counts = [
+            self.next_sequence.saturating_sub(changes.saved_end) as usize,
+            changes.touched.len().max(changes.gone.len()),
+            self.invocations
+                .gone_entries()
+                .max(self.deduplication.gone_entries()),
+        ];
+        self.backlog.len() + changes.gone.len() > LONG && counts.iter().any(|count| *count > LONG)
+    }
+
     fn changed_rows(&self) -> usize {
         let changes = &self.backlog.changes;
         let new = self.next_sequence.saturating_sub(changes.saved_end);
@@ -343,10 +356,10 @@ impl Queue {
     }
 }
 
-pub(super) fn message_row((sequence, message): (u64, &Message)) -> Row {
+pub(super) fn message_row((sequence, message): (u64, Cow<'_, Message>)) -> Row {
     Row {
         key: numbered_key(tables::MESSAGES, sequence),
-        value: RowValue::Message(MessageRow::new(message)),
+        value: RowValue::Message(MessageRow::new(&message)),
     }
 }
 
@@ -367,26 +380,12 @@ fn decode_message(key: &[u8], value: Bytes) -> Result<(u64, Message), LoadError>
 
 fn load_backlog(
     meta: &MetaRecord,
-    mut messages: Vec<(u64, Message)>,
+    messages: Vec<(u64, Message)>,
+    chunks: Vec<Chunk>,
     outbox: Vec<(Bytes, Bytes)>,
 ) -> Result<Backlog, LoadError> {
-    messages.sort_by_key(|(sequence, _)| *sequence);
-    if messages
-        .last()
-        .is_some_and(|(sequence, _)| *sequence >= meta.next_sequence)
-    {
-        return Err(LoadError::Damaged(
-            "a message's sequence exceeds the counter".into(),
-        ));
-    }
-    let sequences = messages.iter().map(|(sequence, _)| *sequence);
-    if let Some((twice, _)) = sequences.clone().zip(sequences.skip(1)).find(|(a, b)| a == b) {
-        return Err(LoadError::Damaged(format!("message {twice} is duplicated")));
-    }
     let mut backlog = Backlog::new(meta.fifo, Level(meta.level));
-    for (sequence, message) in messages {
-        backlog.add(sequence, message);
-    }
+    backlog.load(messages, chunks, meta.next_sequence)?;
     if Level(meta.level).is_set() {
         backlog.last_turn = Turn(meta.last_turn);
     }

@@ -68,10 +68,10 @@ impl Queue {
                 return SelectOutcome::Gone;
             };
             let group = message.payload().group();
-            match self.outcome(action, entry, message) {
+            match self.outcome(action, entry, &message) {
                 SelectOutcome::Done if stopped_groups.contains(group) => SelectOutcome::Overtakes,
                 SelectOutcome::NoTarget if self.settings.fifo => {
-                    stopped_groups.insert(group);
+                    stopped_groups.insert(group.to_owned());
                     SelectOutcome::NoTarget
                 }
                 outcome => outcome,
@@ -136,7 +136,7 @@ impl Queue {
         };
         group.into_iter().flat_map(move |group| {
             let held = group.members().filter(move |member| {
-                let state = self.backlog.get(*member).map(Message::state);
+                let state = self.backlog.get(*member).map(|message| message.state());
                 matches!(state, Some(MessageState::InFlight(_)))
             });
             held.take(group.in_flight())

@@ -4,6 +4,7 @@
 //! Timers advance only with a batch. So a reader passes the current time, and learns what a batch
 //! would find then.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::ops::Bound;
 
@@ -42,7 +43,7 @@ impl Queue {
         let now = self.clock.clamp(now);
         let mut due = self.due(now);
         ready.len() > self.expired_places(now).ready
-            || due.any(|(_, message)| !self.is_expired(message, now))
+            || due.any(|(_, message)| !self.is_expired(&message, now))
     }
 
     /// Like `has_visible`, but skips these message groups of a standard queue. Expired messages
@@ -91,11 +92,9 @@ impl Queue {
             }
             DeliveryOrder::Fifo(groups) => {
                 let expired = self.expired(now).take(EXPIRED_SEEN_MAX);
-                let changed: BTreeSet<&str> = self
-                    .due(now)
-                    .chain(expired)
-                    .map(|(_, m)| m.payload().group())
-                    .collect();
+                let changed: Vec<_> = self.due(now).chain(expired).collect();
+                let changed: BTreeSet<&str> =
+                    changed.iter().map(|(_, m)| m.payload().group()).collect();
                 let changed: Vec<&MessageGroup> =
                     changed.into_iter().filter_map(|name| groups.get(name)).collect();
                 let before = changed.iter().filter(|group| groups.is_open(group)).count();
@@ -176,6 +175,11 @@ impl Queue {
         self.backlog.bytes()
     }
 
+    /// The number of messages that are only in a summary (`messages.rs`).
+    pub fn cold_count(&self) -> u64 {
+        self.backlog.cold()
+    }
+
     /// Whether a command with this invocation was answered and is remembered. A receive with such
     /// an invocation is worth proposing even if nothing is visible.
     pub fn knows_invocation(&self, invocation: &[u8]) -> bool {
@@ -183,7 +187,7 @@ impl Queue {
     }
 
     /// Messages whose timer has run out but has not been worked off.
-    pub(super) fn due(&self, now: Millis) -> impl Iterator<Item = (u64, &Message)> {
+    pub(super) fn due(&self, now: Millis) -> impl Iterator<Item = (u64, Cow<'_, Message>)> {
         let due = self.backlog.timers.due(now);
         due.filter_map(|sequence| Some((sequence, self.backlog.get(sequence)?)))
     }
@@ -192,8 +196,9 @@ impl Queue {
     /// flight or not.
     fn opens(&self, group: &MessageGroup, now: Millis, gives_before: bool) -> bool {
         let members = group.members().filter_map(|sequence| self.backlog.get(sequence));
-        let in_flight = |message: &&Message| matches!(message.state(), MessageState::InFlight(_));
-        let is_over = |m: &Message| m.state().is_ready_at(now) || self.is_expired(m, now);
+        let in_flight =
+            |message: &Cow<'_, Message>| matches!(message.state(), MessageState::InFlight(_));
+        let is_over = |m: Cow<'_, Message>| m.state().is_ready_at(now) || self.is_expired(&m, now);
         let mut held = members.clone().filter(in_flight).take(group.in_flight());
         let unlocked = gives_before || held.all(is_over);
         let mut remaining = members.filter(|message| !self.is_expired(message, now));

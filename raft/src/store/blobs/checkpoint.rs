@@ -11,6 +11,8 @@ use crate::types::GroupId;
 
 /// While memory is tight, this many payload bytes justify a file. Rows stay in memory.
 const TIGHT_BYTES_MIN: u64 = 64 << 10;
+/// The same holds behind a backlog of this many chunks, where new messages will wait for long.
+const LONG_CHUNKS: usize = 64;
 
 /// A write whose payloads are durable, and whose rows may not be.
 pub(in crate::store) struct Begun {
@@ -69,7 +71,8 @@ impl BlobStore {
             None if !delta.clear => return Err(StoreError::NoBase(group)),
             None => self.new_index(group)?,
         };
-        index.options.bytes_min = match self.budget.is_tight() {
+        index.options.bytes_min = match self.budget.is_tight() || index.chunks.len() >= LONG_CHUNKS
+        {
             true => self.options.bytes_min.min(TIGHT_BYTES_MIN),
             false => self.options.bytes_min,
         };

@@ -28,6 +28,9 @@ pub(super) struct Entry {
     pub(super) with_row: Bits,
     /// Whether it is a run of blocks (`runs.rs`).
     pub(super) is_run: bool,
+    /// The encoded summary of its list, on its way to or from its row. Only a chunk's first row has
+    /// it, so that the index need not keep it.
+    pub(super) summary: Bytes,
     /// Whether its row has to be written again.
     pub(super) changed: bool,
 }
@@ -52,6 +55,9 @@ struct ChunkRecord {
     with_row: Bytes,
     #[prost(bool, tag = "8")]
     is_run: bool,
+    /// Older versions ignore it, and read the list.
+    #[prost(bytes = "bytes", tag = "12")]
+    summary: Bytes,
 }
 
 /// All chunks of a group, by their first sequence. They do not overlap.
@@ -63,6 +69,10 @@ pub(super) struct Chunks {
 impl Chunks {
     pub(super) fn iter(&self) -> impl Iterator<Item = (u64, &Entry)> {
         self.by_first.iter().map(|(first, entry)| (*first, entry))
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.by_first.len()
     }
 
     pub(super) fn insert(&mut self, first: u64, entry: Entry) {
@@ -144,7 +154,7 @@ impl Entry {
         }
     }
 
-    fn row(&self, first: u64) -> Row {
+    fn row(&mut self, first: u64) -> Row {
         let record = ChunkRecord {
             file: self.file,
             list_at: self.list_at,
@@ -155,6 +165,7 @@ impl Entry {
             live: Bytes::copy_from_slice(self.live.as_bytes()),
             with_row: Bytes::copy_from_slice(self.with_row.as_bytes()),
             is_run: self.is_run,
+            summary: std::mem::take(&mut self.summary),
         };
         Row::from((key(first), Bytes::from(record.encode_to_vec())))
     }
@@ -172,6 +183,7 @@ impl Entry {
             live: Bits::from_bytes(&record.live),
             with_row: Bits::from_bytes(&record.with_row),
             is_run: record.is_run,
+            summary: record.summary,
             changed: false,
         })
     }

@@ -13,7 +13,7 @@ use super::{BlobOptions, Loaded, files};
 use crate::env::DiskFile;
 use crate::env::encryption::Cipher;
 use crate::machine::row::number_in_key;
-use crate::machine::{Chunk, Run, Stored, tables};
+use crate::machine::{Chunk, ChunkSummary, Run, Stored, tables};
 use crate::store::{Checkpoint, StoreError};
 use crate::types::GroupId;
 
@@ -73,12 +73,14 @@ impl BlobIndex {
         let wrong = |error: crate::machine::LoadError| StoreError::Unreadable(error.to_string());
         let mut rows = Vec::new();
         let mut of_messages = Vec::new();
+        let mut summaries = BTreeMap::new();
         for (key, value) in checkpoint.rows {
             match key.first() {
                 Some(&tables::CHUNKS) => {
                     let first = number_in_key(&key).map_err(wrong)?;
-                    self.chunks
-                        .insert(first, Entry::decode(value).map_err(StoreError::Unreadable)?);
+                    let mut entry = Entry::decode(value).map_err(StoreError::Unreadable)?;
+                    summaries.insert(first, std::mem::take(&mut entry.summary));
+                    self.chunks.insert(first, entry);
                 }
                 Some(&tables::MESSAGES) => of_messages.push((key, value)),
                 table => {
@@ -103,10 +105,24 @@ impl BlobIndex {
             let file = files::open(&self.files, &self.cipher, &self.directory, number)?;
             self.open.insert(number, file);
         }
+        // One list of each file is read in any case, which detects a file that was cut short.
+        let lasts = self.chunks.iter().map(|(first, entry)| (entry.file, first));
+        for first in BTreeMap::from_iter(lasts).values() {
+            summaries.remove(first);
+        }
         let mut chunks = Vec::new();
         for (first, entry) in self.chunks.iter() {
             let file = self.open[&entry.file].clone();
-            let (mut list, mut run) = (read_list(&*file, entry)?, None);
+            let (mut list, mut run, mut summary) = (Bytes::new(), None, None);
+            if entry.is_run || self.has_blocks || self.has_points {
+                list = read_list(&*file, entry)?;
+            } else {
+                let found = match summaries.remove(&first).filter(|row| !row.is_empty()) {
+                    Some(encoded) => ChunkSummary::from_encoded(encoded),
+                    None => ChunkSummary::of_list(&read_list(&*file, entry)?),
+                };
+                summary = Some(found.map_err(wrong)?);
+            }
             if entry.is_run {
                 let list = std::mem::take(&mut list);
                 run = Some(Run::new(file.clone(), first, entry.list_at, list).map_err(wrong)?);
@@ -115,6 +131,7 @@ impl BlobIndex {
             chunks.push(Chunk {
                 list,
                 run,
+                summary,
                 file,
                 first,
                 live: entry.live.clone(),

@@ -104,6 +104,7 @@ impl FileContents {
     pub(crate) fn payloads(&self, chunk: usize) -> Option<Placed> {
         let (first, entry) = &self.chunks[chunk];
         let chunk = Chunk {
+            summary: None,
             file: self.file.clone(),
             list: read_list(&*self.file, entry).ok()?,
             run: None,

@@ -3,13 +3,18 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use bytes::Bytes;
+use prost::Message as _;
+
 use super::chunks::Entry;
 use super::files::{self, failed};
 use super::index::{BlobIndex, Placed, read_list};
 use super::segments::Claimed;
 use crate::env::DiskFile;
 use crate::machine::row::numbered_key;
-use crate::machine::{Bits, Chunk, ChunkWriter, Delta, MessageRow, Row, Stored, tables};
+use crate::machine::{
+    Bits, Chunk, ChunkSummary, ChunkWriter, Delta, MessageRow, Row, Stored, tables,
+};
 use crate::store::StoreError;
 
 /// A chunk is complete with the payload that reaches this: it is put together in memory.
@@ -22,6 +27,8 @@ const SPARSE_SHARE_OF_POINTS: u64 = 2;
 const MOVED_MAX: u64 = 16 * 1024;
 /// The limit on unsynced bytes. More would delay the WAL's syncs.
 const UNSYNCED_BYTES_MAX: u64 = 2 << 20;
+/// A larger summary does not go into a row. It has the names of many message groups.
+const SUMMARY_BYTES_MAX: usize = 8 << 10;
 
 impl BlobIndex {
     /// Writes new messages in chunks, in the order of their sequences.
@@ -84,11 +91,22 @@ impl BlobIndex {
         let entry = Entry {
             live,
             with_row,
+            summary: self.summary(&list),
             ..last.append_list(&list, messages.len() as u64)?
         };
         self.chunks.insert(first, entry);
         self.last = Some(last);
         Ok(placed)
+    }
+
+    /// The summary for a chunk's row, which spares a load the list. Empty if it would be large.
+    fn summary(&self, list: &[u8]) -> Bytes {
+        let summary = (!self.has_blocks).then(|| ChunkSummary::of_list(&list.to_vec().into()));
+        let encoded = summary
+            .and_then(Result::ok)
+            .map(|summary| summary.encode_to_vec());
+        let small = encoded.filter(|encoded| encoded.len() <= SUMMARY_BYTES_MAX);
+        small.unwrap_or_default().into()
     }
 
     /// Moves the live payloads out of nearly empty files. Chunks are not merged, because they could
@@ -123,6 +141,7 @@ impl BlobIndex {
             let chunk = Chunk {
                 list,
                 run: None,
+                summary: None,
                 file,
                 first,
                 live: entry.live,

@@ -6,6 +6,7 @@ use raft::machine::{Machine, Reply};
 use raft::types::Millis;
 
 use super::{Item, Model, Told};
+use crate::blobs::Checkpoints;
 use crate::queue_history::History;
 
 pub(super) fn told(reply: &Reply) -> Told {
@@ -101,6 +102,8 @@ pub(super) struct Left {
     pub(super) too_old: usize,
     pub(super) overdue: usize,
     pub(super) delays: usize,
+    /// Batches that changed or removed cold messages.
+    pub(super) thawed: usize,
 }
 
 /// Runs a history of so many batches through both.
@@ -112,12 +115,21 @@ pub(super) fn compare(
     steps: usize,
     left: &mut Left,
 ) {
+    let mut checkpoints = Checkpoints::new(seed);
     for step in 0..steps {
+        checkpoints.perhaps(&mut machine);
         let (commands, batch) = history.next_batch();
         for ahead in [0, 1, 5_000, 61_000] {
             compare_views(seed, &machine, &model, batch.now_ms + ahead);
         }
-        let replies = machine.apply(&batch);
+        let cold = |machine: &Machine| machine.as_queue().expect("a queue").cold_count();
+        let before = cold(&machine);
+        let replies = machine.apply(&batch).into_iter().map(|reply| match reply {
+            Reply::Pending(pending) => pending.read().expect("files can be read"),
+            reply => reply,
+        });
+        let replies: Vec<Reply> = replies.collect();
+        left.thawed += usize::from(cold(&machine) < before);
         model.begin(batch.now_ms, &commands);
         for (command, reply) in commands.iter().zip(&replies) {
             let expected = model.apply(command);

@@ -131,11 +131,13 @@ impl Model {
 
 #[test]
 fn a_queue_does_what_the_model_does() {
+    let mut left = Left::default();
     for seed in SEEDS {
         let machine = Machine::new(MachineKind::Queue);
         let history = History::new(seed);
-        compare(seed, history, machine, Model::new(), 400, &mut Left::default());
+        compare(seed, history, machine, Model::new(), 400, &mut left);
     }
+    assert!(left.thawed > 300, "{left:?}");
 }
 
 /// More becomes too old, or visible, at a time than a batch works off.
@@ -156,6 +158,7 @@ fn a_queue_with_bursts_does_what_the_model_does() {
         too_old,
         overdue,
         delays,
+        thawed,
     } = left;
-    assert!(too_old > 5 && overdue > 5 && delays > 2, "{left:?}");
+    assert!(too_old > 5 && overdue > 5 && delays > 2 && thawed > 5, "{left:?}");
 }

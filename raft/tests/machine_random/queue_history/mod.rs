@@ -19,6 +19,8 @@ pub(crate) struct History {
     random: Random,
     now: u64,
     fifo: bool,
+    /// The percentage of a standard queue's messages that have no group.
+    alone: u64,
     version: u64,
     receipts: Vec<Receipt>,
     last: Vec<QueueCommand>,
@@ -39,6 +41,7 @@ impl History {
             random,
             now: 1_000_000,
             fifo,
+            alone: if seed.is_multiple_of(4) { 97 } else { 20 },
             version: 0,
             receipts: Vec::new(),
             last: Vec::new(),
@@ -88,7 +91,7 @@ impl History {
             let op = if self.version == 0 {
                 self.configure()
             } else if self.random.below(200) == 0 {
-                let to = 8 + self.random.below(2) as u32;
+                let to = *self.random.pick(&[8, 9, 17]).expect("some");
                 QueueOp::SetLevel(SetLevel { to })
             } else {
                 self.op()

@@ -61,7 +61,7 @@ impl History {
 
     /// Some are large and some small; on standard queues some messages have none.
     pub(super) fn group(&mut self) -> String {
-        if !self.fifo && self.random.chance(20) {
+        if !self.fifo && self.random.chance(self.alone) {
             return String::new();
         }
         let most = *self.random.pick(&[1, 3, 12]).expect("some");

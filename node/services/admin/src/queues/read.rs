@@ -95,7 +95,7 @@ impl Read {
         Err(service_unavailable())
     }
 
-    fn select<'a>(&self, messages: impl Iterator<Item = Listed<'a>>) -> Batch {
+    fn select(&self, messages: impl Iterator<Item = Listed>) -> Batch {
         let (mut batch, mut bytes, query) = (Batch::default(), 0, &self.query);
         batch.next = self.from;
         for (examined, message) in messages.enumerate() {
@@ -112,7 +112,7 @@ impl Read {
             let is_wanted = !message.is_gone
                 && query.start_ms.is_none_or(|start| start <= message.sent.0)
                 && query.end_ms.is_none_or(|end| message.sent.0 < end)
-                && query.group.as_ref().is_none_or(|group| group == message.group)
+                && query.group.as_ref().is_none_or(|group| *group == message.group)
                 && query.state.is_none_or(|wanted| wanted == state);
             if !is_wanted {
                 batch.skipped += 1;

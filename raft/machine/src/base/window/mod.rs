@@ -216,6 +216,17 @@ impl<T: Remember> Window<T> {
         self.ring.new_entries()
     }
 
+    /// How many entries of the last cut are gone.
+    pub(crate) fn gone_entries(&self) -> usize {
+        self.ring.gone_entries()
+    }
+
+    /// When more entries will have expired than are evicted at a time.
+    pub(crate) fn many_expire_at(&self) -> Option<Millis> {
+        let number = self.ring.numbers().nth(self.limits.at_once)?;
+        Some(self.ring.get(number)?.at.after(self.limits.span))
+    }
+
     /// Adds what changed since the last call.
     pub(crate) fn take_delta(&mut self, delta: &mut Delta) {
         self.take_some(usize::MAX, delta);

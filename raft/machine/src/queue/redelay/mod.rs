@@ -81,7 +81,7 @@ impl Queue {
         for (_, sequence) in &portion {
             let message = self.backlog.get(*sequence);
             let state = message.and_then(|message| {
-                let state = redelay.state(*sequence, message, now);
+                let state = redelay.state(*sequence, &message, now);
                 state.filter(|state| *state != message.state())
             });
             if let Some(state) = state {

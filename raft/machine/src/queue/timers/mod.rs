@@ -60,7 +60,18 @@ impl Queue {
         let oldest = self.oldest_at(self.clock.clamp(now));
         let expiry = oldest.map(|sent| sent.after(self.settings.retention));
         let many_due = self.backlog.timers.more_than(DUE_MANY);
-        expiry.into_iter().chain(many_due).min()
+        let windows = self.windows_expire_at().map(|at| at.max(now));
+        expiry.into_iter().chain(many_due).chain(windows).min()
+    }
+
+    /// When many cached replies or deduplication ids will have expired. A long backlog is never
+    /// parked, so without ticks it would keep them.
+    pub(super) fn windows_expire_at(&self) -> Option<Millis> {
+        let times = [
+            self.invocations.many_expire_at(),
+            self.deduplication.many_expire_at(),
+        ];
+        times.into_iter().flatten().min()
     }
 
     /// Whether a batch at `now` would have many messages to make visible, so that it is better done

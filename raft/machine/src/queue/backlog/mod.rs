@@ -1,6 +1,7 @@
 //! The messages of a partition. Every state change goes through here, so that the delivery order,
 //! timers, counts and change list always agree.
 
+use std::borrow::Cow;
 use std::iter::Peekable;
 use std::ops::Range;
 
@@ -9,24 +10,27 @@ use raft_types::{GroupId, Millis};
 
 use super::ages::Ages;
 use super::delivery_order::DeliveryOrder;
+use super::messages::Messages;
 use super::outbox::Outbox;
-use super::pages::Pages;
 use super::timers::Timers;
 use crate::base::message::{Message, MessageState, Turn};
-use crate::base::payload::{Payload, Stored};
+use crate::base::payload::{OVERHEAD_BYTES, Payload, Stored};
 use crate::command::queue::Delivered;
 use crate::feature_level::Level;
 use crate::queue::ages::StateCounts;
 use crate::queue::redelay::Redelay;
 
+mod load;
+
 /// The messages and their states.
 pub(super) struct Backlog {
-    messages: Pages<Message>,
+    messages: Messages,
     pub(super) order: DeliveryOrder,
     pub(super) timers: Timers,
     in_flight: usize,
     delayed: usize,
     bytes: u64,
+    /// As if all messages were hot.
     memory_bytes: u64,
     ages: Ages,
     /// The turn of the message that arrived or came back last.
@@ -49,7 +53,7 @@ pub(super) struct Changes {
 impl Backlog {
     pub(super) fn new(fifo: bool, level: Level) -> Backlog {
         Backlog {
-            messages: Pages::new(),
+            messages: Messages::new(),
             order: DeliveryOrder::new(fifo, level),
             timers: Timers::default(),
             in_flight: 0,
@@ -63,17 +67,17 @@ impl Backlog {
         }
     }
 
-    pub(super) fn get(&self, sequence: u64) -> Option<&Message> {
+    pub(super) fn get(&self, sequence: u64) -> Option<Cow<'_, Message>> {
         self.messages.get(sequence)
     }
 
     /// All messages by sequence.
-    pub(super) fn iter(&self) -> impl Iterator<Item = (u64, &Message)> {
-        self.messages.iter()
+    pub(super) fn iter(&self) -> impl Iterator<Item = (u64, Cow<'_, Message>)> {
+        self.iter_from(0)
     }
 
     /// Messages from a sequence on.
-    pub(super) fn iter_from(&self, sequence: u64) -> impl Iterator<Item = (u64, &Message)> {
+    pub(super) fn iter_from(&self, sequence: u64) -> impl Iterator<Item = (u64, Cow<'_, Message>)> {
         self.messages.iter_from(sequence)
     }
 
@@ -99,7 +103,21 @@ impl Backlog {
     }
 
     pub(super) fn memory_bytes(&self) -> u64 {
-        self.memory_bytes
+        let (cold, cold_bytes) = self.messages.cold();
+        self.memory_bytes - cold * OVERHEAD_BYTES + cold_bytes
+    }
+
+    /// The number of cold messages.
+    pub(super) fn cold(&self) -> u64 {
+        self.messages.cold().0
+    }
+
+    /// Makes these messages cold, as far as they can be.
+    pub(super) fn freeze(&mut self, mut sequences: Vec<u64>) {
+        sequences.sort_unstable();
+        for sequence in sequences {
+            self.messages.freeze(sequence);
+        }
     }
 
     /// Adds a message with a higher sequence than all before.
@@ -209,7 +227,7 @@ impl Backlog {
     }
 
     /// Takes up to `max` messages of the last cut that have changed and still exist.
-    pub(super) fn take_touched(&mut self, max: usize) -> Vec<(u64, &Message)> {
+    pub(super) fn take_touched(&mut self, max: usize) -> Vec<(u64, Cow<'_, Message>)> {
         let kept = self.changes.touched.len().saturating_sub(max);
         let touched = self.changes.touched.split_off(kept);
         for sequence in &touched {
@@ -217,6 +235,8 @@ impl Backlog {
                 message.touched = false;
             }
         }
+        // Some were delayed when their payloads were written.
+        self.freeze(touched.clone());
         touched
             .into_iter()
             .filter_map(|s| Some((s, self.messages.get(s)?)))
@@ -227,8 +247,8 @@ impl Backlog {
     /// proposes its settings before anything else (`Prelude`): in practice there are none.
     pub(super) fn into_kind(self, fifo: bool, level: Level) -> Backlog {
         let mut other = Backlog::new(fifo, level);
-        for (sequence, message) in self.messages.into_values() {
-            other.add(sequence, message);
+        for (sequence, message) in self.iter() {
+            other.add(sequence, message.into_owned());
         }
         other.last_turn = self.last_turn;
         other.outbox = self.outbox;
@@ -262,7 +282,7 @@ impl Backlog {
     pub(in crate::queue) fn sent_until(
         &self,
         until: Millis,
-    ) -> impl Iterator<Item = (u64, &Message)> {
+    ) -> impl Iterator<Item = (u64, Cow<'_, Message>)> {
         let in_order = self.in_order(self.ages.ranges()).peekable();
         let late = self.ages.late();
         let late = late.filter_map(|(_, sequence)| Some((sequence, self.get(sequence)?)));
@@ -281,7 +301,7 @@ impl Backlog {
             here.map(|(sequence, message)| (message.at(sequence), message.state()))
                 .filter(|(_, state)| *state != MessageState::Leaving)
         };
-        let late = |sequence| self.get(sequence).map(Message::state);
+        let late = |sequence| self.get(sequence).map(|message| message.state());
         self.ages.count(until, messages, late)
     }
 
@@ -305,7 +325,7 @@ impl Backlog {
     fn in_order(
         &self,
         ranges: impl Iterator<Item = Range<u64>>,
-    ) -> impl Iterator<Item = (u64, &Message)> {
+    ) -> impl Iterator<Item = (u64, Cow<'_, Message>)> {
         let messages = ranges.flat_map(|range| {
             let here = self.iter_from(range.start);
             here.take_while(move |(sequence, _)| *sequence < range.end)
@@ -404,13 +424,13 @@ impl Backlog {
 
     fn after_due(&self, sequence: u64, now: Millis, redelay: &Redelay) -> MessageState {
         let message = self.get(sequence);
-        let state = message.and_then(|message| redelay.state(sequence, message, now));
+        let state = message.and_then(|message| redelay.state(sequence, &message, now));
         state.unwrap_or(MessageState::Ready)
     }
 }
 
 /// Returns a lookup of each ready message's turn.
-fn turns_in(messages: &Pages<Message>) -> impl Fn(u64) -> Option<Turn> {
+fn turns_in(messages: &Messages) -> impl Fn(u64) -> Option<Turn> {
     |sequence| {
         let message = messages.get(sequence)?;
         (message.state() == MessageState::Ready).then(|| message.turn())
@@ -425,13 +445,14 @@ struct ByAge<A: Iterator, B: Iterator> {
 
 impl<'a, A, B> Iterator for ByAge<A, B>
 where
-    A: Iterator<Item = (u64, &'a Message)>,
-    B: Iterator<Item = (u64, &'a Message)>,
+    A: Iterator<Item = (u64, Cow<'a, Message>)>,
+    B: Iterator<Item = (u64, Cow<'a, Message>)>,
 {
-    type Item = (u64, &'a Message);
+    type Item = (u64, Cow<'a, Message>);
 
-    fn next(&mut self) -> Option<(u64, &'a Message)> {
-        let age = |(sequence, message): &(u64, &Message)| (message.payload().sent(), *sequence);
+    fn next(&mut self) -> Option<(u64, Cow<'a, Message>)> {
+        let age =
+            |(sequence, message): &(u64, Cow<'_, Message>)| (message.payload().sent(), *sequence);
         let late = self.late.peek().map(age);
         match self.in_order.peek().map(age) {
             Some(first) if late.is_none_or(|late| first < late) => self.in_order.next(),

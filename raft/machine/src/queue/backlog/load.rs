@@ -1,0 +1,94 @@
+//! Loads a backlog chunk by chunk, so that its messages are never all hot.
+
+use std::ops::Range;
+
+use super::Backlog;
+use crate::base::chunk::Chunk;
+use crate::base::message::{Message, Turn};
+use crate::base::payload::{OVERHEAD_BYTES, Payload, Stored};
+use crate::base::row::LoadError;
+use crate::queue::delivery_order::DeliveryOrder;
+
+impl Backlog {
+    /// Adds the messages of rows and of ordered chunks. All sequences must be below `end`.
+    pub(in crate::queue) fn load(
+        &mut self,
+        mut rows: Vec<(u64, Message)>,
+        chunks: Vec<Chunk>,
+        end: u64,
+    ) -> Result<(), LoadError> {
+        rows.sort_by_key(|(sequence, _)| *sequence);
+        let (mut rows, mut free) = (rows.into_iter().peekable(), 0..end);
+        for chunk in chunks {
+            while let Some(row) = rows.next_if(|row| row.0 < chunk.first) {
+                self.load_message(row, &mut free)?;
+            }
+            let next_row = rows.peek().map_or(end, |row| row.0.min(end));
+            if let Some(after) = self.load_whole(&chunk, free.start..next_row) {
+                free.start = after;
+                continue;
+            }
+            let mut loaded = Vec::new();
+            for message in chunk.messages() {
+                let message = message?;
+                while let Some(row) = rows.next_if(|row| row.0 < message.0) {
+                    self.load_message(row, &mut free)?;
+                }
+                loaded.push(message.0);
+                self.load_message(message, &mut free)?;
+            }
+            self.freeze(loaded);
+        }
+        rows.try_for_each(|row| self.load_message(row, &mut free))
+    }
+
+    fn load_message(
+        &mut self,
+        (sequence, message): (u64, Message),
+        free: &mut Range<u64>,
+    ) -> Result<(), LoadError> {
+        if sequence >= free.end {
+            let what = "a message's sequence exceeds the counter";
+            return Err(LoadError::Damaged(what.into()));
+        }
+        if sequence < free.start {
+            return Err(LoadError::Damaged(format!("message {sequence} is duplicated")));
+        }
+        free.start = sequence + 1;
+        self.add(sequence, message);
+        Ok(())
+    }
+
+    /// Adds a chunk at once, if it is complete, cold, without groups, and within `free`. Returns
+    /// the sequence after it.
+    fn load_whole(&mut self, chunk: &Chunk, free: Range<u64>) -> Option<u64> {
+        let (DeliveryOrder::Standard(ready), Some(summary)) = (&mut self.order, &chunk.summary)
+        else {
+            return None;
+        };
+        let (all, count) = (summary.consecutive()?, summary.count());
+        let is_complete = count > 0 && all.start == chunk.first && chunk.live.is_all_below(count);
+        let is_free = free.start <= all.start && all.end <= free.end;
+        if !is_complete || !is_free || summary.has_groups() || !chunk.histories.is_empty() {
+            return None;
+        }
+        let (mut newest, mut bytes) = (self.ages.newest(), 0);
+        for index in 0..count {
+            let (sent, length) = (summary.sent(index), summary.length(index));
+            if sent < newest || !Stored::may_have(length) {
+                return None;
+            }
+            (newest, bytes) = (sent, bytes + u64::from(length));
+        }
+        let first = Payload::OnDisk(summary.stored(0, &chunk.file));
+        self.bytes += bytes + count * (first.approximate_bytes() - u64::from(summary.length(0)));
+        self.memory_bytes += count * OVERHEAD_BYTES;
+        self.last_turn = self.last_turn.max(Turn::of_sequence(all.end - 1));
+        let sent = |sequence| summary.sent(sequence - all.start);
+        self.ages.put_ready(all.clone(), sent);
+        ready.arrived_alone(all.clone());
+        let (file, live) = (chunk.file.clone(), chunk.live.clone());
+        self.messages.insert_cold(file, summary.clone(), live);
+        Some(all.end)
+    }
+}

@@ -1,0 +1,229 @@
+//! The messages of a partition, by sequence. Each is hot or cold.
+//!
+//! A *cold* message is ready, was never received, and has its payload in a file. It is only a bit
+//! and an entry in a [`ChunkSummary`]. Reading it builds a temporary message; changing it makes it
+//! hot. Neither needs the disk. Which messages are cold is local to the replica.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use prost::Message as _;
+use raft_types::DiskFile;
+
+use super::pages::Pages;
+use crate::base::chunk::Bits;
+use crate::base::message::{Message, MessageState};
+use crate::base::payload::Payload;
+use crate::base::summary::ChunkSummary;
+
+/// The most messages that are summarised together.
+const CHUNK_MAX: usize = 1_024;
+/// The estimated memory of a cold message in the delivery order and the age index.
+const INDEXED_BYTES: u64 = 1;
+/// The same for one with a message group.
+const GROUPED_BYTES: u64 = 16;
+
+/// Messages by sequence.
+pub(super) struct Messages {
+    hot: Pages<Message>,
+    /// By their last sequence. They do not overlap, and each has a cold message.
+    cold: BTreeMap<u64, Box<ColdChunk>>,
+    cold_len: usize,
+    cold_bytes: u64,
+}
+
+/// Neighbours in one file. Some may be hot, or gone.
+struct ColdChunk {
+    file: Arc<dyn DiskFile>,
+    summary: ChunkSummary,
+    /// The indexes of the cold entries, and their number.
+    cold: Bits,
+    len: usize,
+}
+
+impl Messages {
+    pub(super) fn new() -> Messages {
+        Messages {
+            hot: Pages::new(),
+            cold: BTreeMap::new(),
+            cold_len: 0,
+            cold_bytes: 0,
+        }
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.hot.len() + self.cold_len
+    }
+
+    /// The number of cold messages, and their approximate memory.
+    pub(super) fn cold(&self) -> (u64, u64) {
+        (self.cold_len as u64, self.cold_bytes)
+    }
+
+    #[inline]
+    pub(super) fn get(&self, sequence: u64) -> Option<Cow<'_, Message>> {
+        match self.hot.get(sequence) {
+            Some(message) => Some(Cow::Borrowed(message)),
+            None => self.get_cold(sequence).map(Cow::Owned),
+        }
+    }
+
+    fn get_cold(&self, sequence: u64) -> Option<Message> {
+        let (_, chunk) = self.cold.range(sequence..).next()?;
+        let index = chunk.index(sequence)?;
+        chunk.cold.has(index).then(|| chunk.message(index))
+    }
+
+    /// Makes the message hot.
+    pub(super) fn get_mut(&mut self, sequence: u64) -> Option<&mut Message> {
+        if self.cold_len > 0
+            && let Some(message) = self.remove_cold(sequence)
+        {
+            self.hot.insert(sequence, message);
+        }
+        self.hot.get_mut(sequence)
+    }
+
+    /// Adds a message with a higher sequence than all before.
+    pub(super) fn insert(&mut self, sequence: u64, message: Message) {
+        self.hot.insert(sequence, message);
+    }
+
+    /// Adds the `cold` entries of a summary that overlaps no other. There must be one.
+    pub(super) fn insert_cold(
+        &mut self,
+        file: Arc<dyn DiskFile>,
+        summary: ChunkSummary,
+        cold: Bits,
+    ) {
+        let chunk = ColdChunk {
+            file,
+            summary,
+            len: cold.count() as usize,
+            cold,
+        };
+        self.cold_len += chunk.len;
+        self.cold_bytes += chunk.memory_bytes();
+        let before = self.cold.insert(chunk.last(), Box::new(chunk));
+        assert!(before.is_none(), "two summaries overlap");
+    }
+
+    pub(super) fn remove(&mut self, sequence: u64) -> Option<Message> {
+        self.hot.remove(sequence).or_else(|| self.remove_cold(sequence))
+    }
+
+    fn remove_cold(&mut self, sequence: u64) -> Option<Message> {
+        let (&last, chunk) = self.cold.range_mut(sequence..).next()?;
+        let index = chunk.index(sequence).filter(|index| chunk.cold.has(*index))?;
+        let message = chunk.message(index);
+        chunk.cold.put(index, false);
+        chunk.len -= 1;
+        self.cold_len -= 1;
+        if chunk.len == 0 {
+            self.cold_bytes -= chunk.memory_bytes();
+            self.cold.remove(&last);
+        }
+        Some(message)
+    }
+
+    /// Makes a message cold if it can be, and perhaps those that follow it.
+    pub(super) fn freeze(&mut self, sequence: u64) {
+        let message = self.hot.get(sequence).filter(|message| message.is_pristine());
+        let Some(Payload::OnDisk(stored)) = message.map(Message::payload) else {
+            return;
+        };
+        let chunk = match self.cold.range_mut(sequence..).next() {
+            Some((_, chunk)) if chunk.summary.sequence(0) <= sequence => chunk,
+            next => {
+                let end = next.map_or(u64::MAX, |(_, chunk)| chunk.summary.sequence(0));
+                return self.summarise(stored.file.clone(), sequence, end);
+            }
+        };
+        if let Some(index) = chunk.index(sequence)
+            && Arc::ptr_eq(&chunk.file, &stored.file)
+            && chunk.summary.stored(index, &chunk.file).at == stored.at
+        {
+            chunk.cold.put(index, true);
+            chunk.len += 1;
+            self.cold_len += 1;
+            self.hot.remove(sequence);
+            return;
+        }
+        // The payload has moved, so the summary is dissolved and made again.
+        let (first, last) = (chunk.summary.sequence(0), chunk.last());
+        let all = self.iter_from(first).map(|(sequence, _)| sequence);
+        let all: Vec<u64> = all.take_while(|sequence| *sequence <= last).collect();
+        for sequence in &all {
+            self.get_mut(*sequence);
+        }
+        all.into_iter().for_each(|sequence| self.freeze(sequence));
+    }
+
+    /// Summarises messages from `first` on, while they are in `file` and before `end`. Delayed ones
+    /// get an entry too, so that they can become cold later.
+    fn summarise(&mut self, file: Arc<dyn DiskFile>, first: u64, end: u64) {
+        let (mut entries, mut cold) = (Vec::new(), Bits::default());
+        for (sequence, message) in self.hot.iter_from(first).take(CHUNK_MAX) {
+            let Payload::OnDisk(stored) = message.payload() else {
+                break;
+            };
+            if sequence >= end || !Arc::ptr_eq(&stored.file, &file) {
+                break;
+            }
+            cold.put(entries.len() as u64, message.is_pristine());
+            let numbers = [sequence, stored.sent.0, stored.at.into(), stored.length.into()];
+            entries.push((numbers, message.payload().group()));
+        }
+        let summary = ChunkSummary::new(&entries);
+        for index in cold.iter() {
+            self.hot.remove(summary.sequence(index));
+        }
+        self.insert_cold(file, summary, cold);
+    }
+
+    /// All messages in order, from a sequence on.
+    pub(super) fn iter_from(&self, first: u64) -> impl Iterator<Item = (u64, Cow<'_, Message>)> {
+        let cold = self.cold.range(first..).flat_map(move |(_, chunk)| {
+            let indexes = chunk.summary.before(first)..chunk.summary.count();
+            let indexes = indexes.filter(|index| chunk.cold.has(*index));
+            indexes.map(move |index| (chunk.summary.sequence(index), chunk, index))
+        });
+        let (mut hot, mut cold) = (self.hot.iter_from(first).peekable(), cold.peekable());
+        std::iter::from_fn(move || {
+            match cold.next_if(|cold| hot.peek().is_none_or(|hot| cold.0 < hot.0)) {
+                Some((sequence, chunk, index)) => {
+                    Some((sequence, Cow::Owned(chunk.message(index))))
+                }
+                None => hot
+                    .next()
+                    .map(|(sequence, message)| (sequence, Cow::Borrowed(message))),
+            }
+        })
+    }
+}
+
+impl ColdChunk {
+    fn last(&self) -> u64 {
+        self.summary.sequence(self.summary.count() - 1)
+    }
+
+    /// The entry of a sequence that is not beyond the last one.
+    fn index(&self, sequence: u64) -> Option<u64> {
+        let index = self.summary.before(sequence);
+        (self.summary.sequence(index) == sequence).then_some(index)
+    }
+
+    fn message(&self, index: u64) -> Message {
+        let stored = self.summary.stored(index, &self.file);
+        Message::new(Payload::OnDisk(stored), MessageState::Ready)
+    }
+
+    fn memory_bytes(&self) -> u64 {
+        let each = match self.summary.has_groups() {
+            true => GROUPED_BYTES,
+            false => INDEXED_BYTES,
+        };
+        (size_of::<ColdChunk>() + self.summary.encoded_len()) as u64 + each * self.summary.count()
+    }
+}
