@@ -16,6 +16,7 @@ replicas: 3
 bootstrapExpect: 3
 
 # Settings for `millrace server`, named as environment variables without MILLRACE_, such as REPLICAS: "3".
+# SCRUB_BYTES_PER_SECOND and SCRUB_PAUSE_SECONDS set the pace of the scrubber.
 settings: {}
 log:
   format: json

@@ -457,6 +457,28 @@ tests:
         eval_time: 20m
         exp_samples: []
 
+  - name: a damaged payload that is repaired after ten minutes
+    interval: 1m
+    input_series:
+      - series: millrace_payloads_unrepaired{instance="one"}
+        values: 1x10 0x10
+      - series: millrace_payloads_repaired_total{instance="one"}
+        values: 0x10 1x10
+    promql_expr_test:
+      - expr: ALERTS{alertname=~"MillracePayloads.*", alertstate="firing"}
+        eval_time: 3m
+        exp_samples: []
+      - expr: ALERTS{alertname=~"MillracePayloads.*", alertstate="firing"}
+        eval_time: 8m
+        exp_samples:
+          - labels: ALERTS{alertname="MillracePayloadsUnrepaired", alertstate="firing", instance="one", severity="critical"}
+            value: 1
+      - expr: ALERTS{alertname=~"MillracePayloads.*", alertstate="firing"}
+        eval_time: 15m
+        exp_samples:
+          - labels: ALERTS{alertname="MillracePayloadsRepaired", alertstate="firing", instance="one", severity="warning"}
+            value: 1
+
   - name: a replica whose state is another one
     interval: 1m
     input_series:

@@ -404,6 +404,25 @@ groups:
           description: The disk returned corrupt data. Each affected group fetches a snapshot from another replica, and the damaged files are kept until it has one.
           runbook: "`millrace cluster status` lists the groups, and the node's log names the files (search for \"damaged\"). If the alert persists, no other replica could send a snapshot, so bring back the group's other nodes. Then check the disk (`dmesg`, `smartctl -a`) and replace the node if it reports errors."
 
+      - alert: MillracePayloadsRepaired
+        expr: increase(millrace_payloads_repaired_total[1h]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has repaired damaged payload files"
+          description: The disk returned corrupt data, or failed a read. The node has written good copies, and nothing is lost.
+          runbook: Check the disk (`dmesg`, `smartctl -a`). Replace the node if the disk reports errors or the alert returns.
+
+      - alert: MillracePayloadsUnrepaired
+        expr: millrace_payloads_unrepaired > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} cannot repair {{ $value }} damaged payloads"
+          description: Reads that need them fail on this node. Other reads and all writes continue.
+          runbook: The node's log names the group and the reason (search for "cannot repair"). Bring back the group's other nodes, or free disk space. The node retries every 5 seconds.
+
       - alert: MillraceReplicasDiverge
         expr: millrace_replicas_diverged > 0
         labels:
