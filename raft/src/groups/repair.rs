@@ -95,7 +95,8 @@ impl Groups {
             },
             store,
         ) = (location, &self.deps.checkpointer);
-        let Some(contents) = store.run(id, move |store| store.contents(id, file)).await? else {
+        let contents = store.run(id, move |store| store.contents_to_repair(location)).await?;
+        let Some(contents) = contents.filter(|_| self.quarantine_of(id).is_none()) else {
             return Ok(RepairState::Obsolete);
         };
         let (bytes, number) = match self.deps.env.io.run(move || contents.diagnose(at)).await? {

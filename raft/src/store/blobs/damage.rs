@@ -3,7 +3,6 @@
 //! Any failed read reports its location here, whoever the reader is. One task repairs them in turn
 //! (`groups/repair.rs`). The read's error lets its caller wait for the outcome.
 
-use std::collections::BTreeMap;
 use std::io;
 use std::time::Duration;
 
@@ -45,7 +44,8 @@ pub(crate) enum RepairState {
 /// The damage that waits for repair.
 #[derive(Default)]
 pub(crate) struct DamageReports {
-    states: Mutex<BTreeMap<Location, watch::Sender<RepairState>>>,
+    /// The oldest first.
+    states: Mutex<Vec<(Location, watch::Sender<RepairState>)>>,
     pub(crate) reported: Notify,
 }
 
@@ -68,21 +68,18 @@ impl DamageReports {
     /// Notes a failed read, and returns its error.
     pub(super) fn report(&self, location: Location, cause: io::Error) -> io::Error {
         let mut states = self.states.lock();
-        if states.len() >= REPORTS_MAX && !states.contains_key(&location) {
-            // Damage without a good copy must not keep other damage from being repaired.
-            let failed = states
-                .iter()
-                .find(|(_, state)| *state.borrow() == RepairState::Failed);
-            match failed.map(|(location, _)| *location) {
-                Some(failed) => drop(states.remove(&failed)),
-                None => drop(states.pop_last()),
+        let known = states.iter().position(|(known, _)| *known == location);
+        let index = known.unwrap_or_else(|| {
+            if states.len() >= REPORTS_MAX {
+                // Damage without a good copy must not keep other damage from being repaired.
+                let failed = states.iter().position(|(_, s)| *s.borrow() == RepairState::Failed);
+                states.remove(failed.unwrap_or(REPORTS_MAX - 1));
             }
-        }
-        let state = states.entry(location).or_insert_with(|| {
+            states.push((location, watch::Sender::new(RepairState::New)));
             self.reported.notify_one();
-            watch::Sender::new(RepairState::New)
+            states.len() - 1
         });
-        let (kind, state) = (cause.kind(), state.subscribe());
+        let (kind, state) = (cause.kind(), states[index].1.subscribe());
         io::Error::new(
             kind,
             Damage {
@@ -103,11 +100,11 @@ impl DamageReports {
     /// Tells the waiting readers how an attempt has ended.
     pub(crate) fn finish(&self, location: Location, outcome: RepairState) {
         let mut states = self.states.lock();
-        if let Some(state) = states.get(&location) {
-            state.send_replace(outcome);
-        }
-        if outcome != RepairState::Failed {
-            states.remove(&location);
+        if let Some(index) = states.iter().position(|(known, _)| *known == location) {
+            states[index].1.send_replace(outcome);
+            if outcome != RepairState::Failed {
+                states.remove(index);
+            }
         }
     }
 }

@@ -5,7 +5,7 @@ use std::io;
 use std::sync::Arc;
 
 use super::chunks::Entry;
-use super::damage::DamageReports;
+use super::damage::{DamageReports, Location};
 use super::index::{Placed, read_list};
 use super::{BlobStore, files};
 use crate::env::DiskFile;
@@ -45,6 +45,12 @@ impl BlobStore {
             files::numbers(&*self.files.disk, &files::directory(&self.directory, group))?;
         numbers.sort_unstable();
         Ok(numbers)
+    }
+
+    /// Like [`BlobStore::contents`], but their reads report no further damage.
+    pub(crate) fn contents_to_repair(&self, location: Location) -> Result<Option<FileContents>, StoreError> {
+        let contents = self.contents(location.group, location.file)?;
+        Ok(contents.map(|contents| FileContents { file: self.muted(contents.file, location), ..contents }))
     }
 
     /// The contents of a file, if the group's checkpoint uses it. The group need not be loaded.

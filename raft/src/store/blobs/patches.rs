@@ -30,6 +30,7 @@ struct PatchedFile {
     cipher: Cipher,
     directory: PathBuf,
     number: u64,
+    reports_damage: bool,
 }
 
 /// Gives a payload file its [`DiskFile::recover`].
@@ -47,10 +48,24 @@ pub(super) fn wrap(
         cipher,
         directory,
         number,
+        reports_damage: true,
     })
 }
 
 impl BlobStore {
+    /// A view of a file whose failed reads report nothing. Otherwise the repairs of two lost lists
+    /// would start each other forever.
+    pub(super) fn muted(&self, file: Arc<dyn DiskFile>, location: Location) -> Arc<dyn DiskFile> {
+        Arc::new(PatchedFile {
+            file,
+            files: self.files.clone(),
+            cipher: self.cipher.clone(),
+            directory: files::directory(&self.directory, location.group),
+            number: location.file,
+            reports_damage: false,
+        })
+    }
+
     /// Writes a patch durably. Returns false if the replica has too many.
     pub(crate) fn patch(&self, location: Location, bytes: &[u8]) -> Result<bool, StoreError> {
         let (disk, directory) = (
@@ -131,7 +146,10 @@ impl DiskFile for PatchedFile {
             at,
         };
         let patch = self.read_patch(location).filter(|bytes| is_valid(bytes));
-        patch.ok_or_else(|| self.files.damage.report(location, error))
+        patch.ok_or_else(|| match self.reports_damage {
+true => self.files.damage.report(location, error),
+false => error,
+})
     }
 
     fn read_exact_at(&self, buf: &mut [u8], offset: u64) -> io::Result<()> {
