@@ -95,7 +95,9 @@ impl Groups {
             },
             store,
         ) = (location, &self.deps.checkpointer);
-        let contents = store.run(id, move |store| store.contents_to_repair(location)).await?;
+        let contents = store
+            .run(id, move |store| store.contents_to_repair(location))
+            .await?;
         let Some(contents) = contents.filter(|_| self.quarantine_of(id).is_none()) else {
             return Ok(RepairState::Obsolete);
         };

@@ -75,6 +75,9 @@ impl StoreError {
     /// Whether only the group that was asked about is concerned. Otherwise the store itself has
     /// failed.
     pub(crate) fn is_of_one_group(&self) -> bool {
-        matches!(self, StoreError::Unreadable(_) | StoreError::Panicked(_))
+        matches!(
+            self,
+            StoreError::Unreadable(_) | StoreError::Unrepaired(_) | StoreError::Panicked(_)
+        )
     }
 }

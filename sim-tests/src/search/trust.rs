@@ -32,6 +32,7 @@ fn workload(bug: Bug) -> Option<&'static str> {
         Bug::ProducerForgotten => Some("producers"),
         Bug::LeaseCutShort => Some("applications"),
         Bug::FragmentStoredTwice | Bug::PersistedEarly => Some("cameras"),
+        Bug::RepairMisplaced => Some("cameras"),
         Bug::NoiseUnheard => Some("tenants"),
         Bug::MoveUnclosed => Some("move_tasks"),
         Bug::GrowthUnnoticed => Some("partitions"),
@@ -72,6 +73,10 @@ pub fn play(bug: Option<Bug>, is_planted: bool, seed: u64) -> Outcome {
         };
         if bug == Some(Bug::NumbersReused) {
             scenario = scenario.with_recovery();
+        }
+        if bug == Some(Bug::RepairMisplaced) {
+            // Frequent checkpoints put payloads into files.
+            scenario.checkpoint_bytes = 4 << 10;
         }
         if bug == Some(Bug::GrowthUnnoticed) {
             // Only queues that grow can show it, and the more often the better.

@@ -1,10 +1,10 @@
 //! Flipped bits in the payload files of all nodes. `MILLRACE_TEST_FULL=1` uses 256 blocks.
 
-use std::collections::BTreeSet;
-use std::fs::{self, OpenOptions};
-use std::os::unix::fs::FileExt;
-use std::path::PathBuf;
+use std::fs::{self, File, OpenOptions};
+use std::os::unix::fs::{FileExt, MetadataExt};
+use std::path::Path;
 
+use base64::prelude::{BASE64_STANDARD, Engine};
 use harness::streams::{STREAM, create_stream};
 use harness::{Cluster, poll};
 use serde_json::json;
@@ -30,7 +30,17 @@ fn flipped_bits_on_all_encrypted_nodes_are_repaired() {
 fn survive_flipped_bits(is_encrypted: bool) {
     let is_full = std::env::var_os("MILLRACE_TEST_FULL").is_some();
     let (records, flips) = if is_full { (256, 30) } else { (6, 2) };
-    let mut cluster = start(is_encrypted);
+    let mut cluster = describe(is_encrypted);
+    // Plain blocks stay in the log's segments from level 17 on. Only a long run gets those out of
+    // the log, which must be intact for a start.
+    let in_segments = is_full && !is_encrypted;
+    for node in NODES.into_iter().filter(|_| !is_full && !is_encrypted) {
+        cluster.set_flag(node, "--level-max", Some("16"));
+    }
+    cluster.restart(&NODES);
+    if in_segments {
+        NODES.into_iter().for_each(|node| cluster.await_level(node));
+    }
     create_stream(cluster.addresses()[0], 1);
     for number in 0..records {
         let put = json!({"StreamName": STREAM, "PartitionKey": "key", "Data": data(number)});
@@ -40,12 +50,17 @@ fn survive_flipped_bits(is_encrypted: bool) {
     await_parked(&cluster);
     NODES.into_iter().for_each(|node| cluster.kill(node));
     for node in NODES {
-        flip_bits(
-            &cluster,
-            node,
-            (0..flips).map(|flip| 3 * flip + node as u64),
-            records,
-        );
+        let files = open_all(&cluster.data(node).join("letters"));
+        let total: u64 = files.iter().map(length).sum();
+        for block in (0..flips).map(|flip| 3 * flip + node as u64) {
+            match in_segments {
+                true => flip_in_record(cluster.data(node), block),
+                false => flip(&files, (2 * block + 1) * total / (2 * records)),
+            }
+        }
+        // A header, and a copy of a list.
+        flip(&files, 0);
+        flip(&files, total - 1);
     }
 
     cluster.restart(&NODES);
@@ -83,19 +98,19 @@ fn survive_flipped_bits(is_encrypted: bool) {
     println!("{records} records; repairs by reads: {by_reads:?}, by the scrubber: {by_scrubber:?}");
 }
 
-fn start(is_encrypted: bool) -> Cluster {
+fn describe(is_encrypted: bool) -> Cluster {
     let mut cluster = Cluster::describe_only(3);
     cluster.set_environment(&[("MILLRACE_UNLIMITED_SHARDS", "true")]);
     for node in NODES {
         cluster.set_flag(node, SCRUB_RATE, Some("0"));
         cluster.set_flag(node, "--park-after-seconds", Some("1"));
+        cluster.set_flag(node, "--segment-bytes", Some("4194304"));
         if is_encrypted {
             let file = cluster.data(node).with_extension("key");
             fs::write(&file, format!("{node}{}=", "A".repeat(42))).unwrap();
             cluster.set_flag(node, "--master-key-file", file.to_str());
         }
     }
-    cluster.restart(&NODES);
     cluster
 }
 
@@ -123,32 +138,51 @@ fn read_all(cluster: &Cluster, records: u64) {
     }
 }
 
-/// Flips a bit in some blocks, in a file's header, and in a list.
-fn flip_bits(cluster: &Cluster, node: usize, blocks: impl Iterator<Item = u64>, records: u64) {
-    let list = |directory| {
-        fs::read_dir(directory)
-            .unwrap()
-            .map(|entry| entry.unwrap().path())
+/// The files below a directory, by name.
+fn open_all(path: &Path) -> Vec<File> {
+    let Ok(entries) = fs::read_dir(path) else {
+        return vec![OpenOptions::new().read(true).write(true).open(path).unwrap()];
     };
-    let paths: BTreeSet<PathBuf> =
-        list(cluster.data(node).join("letters")).flat_map(list).collect();
-    let open = |path| OpenOptions::new().read(true).write(true).open(path).unwrap();
-    let files: Vec<_> = paths.iter().map(open).collect();
-    let lengths = || files.iter().map(|file| file.metadata().unwrap().len());
-    let total: u64 = lengths().sum();
-    assert_eq!(total / (records * RECORD_BYTES), 1, "{paths:?}");
-    let middles = blocks.map(|block| (2 * block + 1) * total / (2 * records));
-    for mut at in middles.chain([0, total - 1]) {
-        for (file, length) in files.iter().zip(lengths()) {
-            if at < length {
-                let mut byte = [0];
-                file.read_exact_at(&mut byte, at).unwrap();
-                file.write_all_at(&[byte[0] ^ 1], at).unwrap();
-                break;
-            }
-            at -= length;
+    let mut paths: Vec<_> = entries.map(|entry| entry.unwrap().path()).collect();
+    paths.sort();
+    paths.iter().flat_map(|path| open_all(path)).collect()
+}
+
+fn length(file: &File) -> u64 {
+    file.metadata().unwrap().len()
+}
+
+/// Flips a bit at an offset that counts through all files.
+fn flip(files: &[File], at: u64) {
+    if let Some(rest) = at.checked_sub(length(&files[0])) {
+        return flip(&files[1..], rest);
+    }
+    let mut byte = [0];
+    files[0].read_exact_at(&mut byte, at).unwrap();
+    files[0].write_all_at(&[byte[0] ^ 1], at).unwrap();
+}
+
+/// Finds a plain record in a payload file or a segment, and flips one of its bits.
+fn flip_in_record(data_dir: &Path, number: u64) {
+    let pattern = BASE64_STANDARD.decode(&data(number)[..16]).unwrap();
+    for file in ["letters", "segments"]
+        .iter()
+        .flat_map(|part| open_all(&data_dir.join(part)))
+    {
+        let is_in_record = |at: &u64| {
+            let mut bytes = [0; 12];
+            file.read_exact_at(&mut bytes, *at).is_ok() && bytes == *pattern
+        };
+        if let Some(at) = (0..length(&file)).step_by(1 << 16).find(is_in_record) {
+            assert_eq!(
+                file.metadata().unwrap().nlink(),
+                1,
+                "record {number} is in the log"
+            );
+            return flip(&[file], at);
         }
     }
+    panic!("no file has record {number}");
 }
 
 fn await_parked(cluster: &Cluster) {

@@ -291,6 +291,7 @@ impl Opening<'_> {
                 }
                 Err(
                     error @ (StoreError::Unreadable(_)
+                    | StoreError::Unrepaired(_)
                     | StoreError::Panicked(_)
                     | StoreError::NotStaged(_)
                     | StoreError::Full(_)),
@@ -330,7 +331,9 @@ pub(in crate::group) async fn load(
 fn unloadable(error: &StoreError) -> Option<Cause> {
     match error {
         StoreError::Panicked(_) => Some(Cause::Entry),
-        StoreError::Unreadable(_) | StoreError::Failed(_) => Some(Cause::Files),
+        StoreError::Unreadable(_) | StoreError::Failed(_) | StoreError::Unrepaired(_) => {
+            Some(Cause::Files)
+        }
         _ => None,
     }
 }

@@ -72,7 +72,9 @@ impl DamageReports {
         let index = known.unwrap_or_else(|| {
             if states.len() >= REPORTS_MAX {
                 // Damage without a good copy must not keep other damage from being repaired.
-                let failed = states.iter().position(|(_, s)| *s.borrow() == RepairState::Failed);
+                let failed = states
+                    .iter()
+                    .position(|(_, s)| *s.borrow() == RepairState::Failed);
                 states.remove(failed.unwrap_or(REPORTS_MAX - 1));
             }
             states.push((location, watch::Sender::new(RepairState::New)));

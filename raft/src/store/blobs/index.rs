@@ -184,5 +184,10 @@ impl BlobIndex {
 pub(super) fn read_list(file: &dyn DiskFile, entry: &Entry) -> Result<Bytes, StoreError> {
     let list = entry.read_list_at(file, entry.list_at);
     let list = list.or_else(|error| entry.read_list_at(file, entry.copy_at.ok_or(error)?));
-    list.map(Bytes::from).map_err(files::unreadable)
+    list.map(Bytes::from)
+        .map_err(|error| match files::unreadable(error) {
+            // A bad sector concerns one group. The error may pass, so the checkpoint is not set aside.
+            StoreError::Reading(reason) => StoreError::Unrepaired(reason),
+            error => error,
+        })
 }

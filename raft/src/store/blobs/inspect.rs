@@ -48,9 +48,15 @@ impl BlobStore {
     }
 
     /// Like [`BlobStore::contents`], but their reads report no further damage.
-    pub(crate) fn contents_to_repair(&self, location: Location) -> Result<Option<FileContents>, StoreError> {
+    pub(crate) fn contents_to_repair(
+        &self,
+        location: Location,
+    ) -> Result<Option<FileContents>, StoreError> {
         let contents = self.contents(location.group, location.file)?;
-        Ok(contents.map(|contents| FileContents { file: self.muted(contents.file, location), ..contents }))
+        Ok(contents.map(|contents| FileContents {
+            file: self.muted(contents.file, location),
+            ..contents
+        }))
     }
 
     /// The contents of a file, if the group's checkpoint uses it. The group need not be loaded.

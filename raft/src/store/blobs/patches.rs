@@ -147,9 +147,9 @@ impl DiskFile for PatchedFile {
         };
         let patch = self.read_patch(location).filter(|bytes| is_valid(bytes));
         patch.ok_or_else(|| match self.reports_damage {
-true => self.files.damage.report(location, error),
-false => error,
-})
+            true => self.files.damage.report(location, error),
+            false => error,
+        })
     }
 
     fn read_exact_at(&self, buf: &mut [u8], offset: u64) -> io::Result<()> {
