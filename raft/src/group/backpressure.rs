@@ -27,8 +27,9 @@ use parking_lot::Mutex;
 use tokio::time::Instant;
 
 use super::replica::Replica;
-use super::shortages::Shortages;
+use super::shortages::{FreeSpace, Shortages};
 use super::{Group, GroupDeps, Metrics, RaftHandle};
+use crate::feature_level::Level;
 use crate::machine::{Machine, MachineKind};
 use crate::node_liveness::NodeLiveness;
 use crate::peers::Peers;
@@ -37,6 +38,8 @@ use crate::wal::{GroupLog, LogSpace};
 
 /// A node that is short of memory still accepts this much for each group that can then be parked.
 const BEFORE_PARKING_BYTES_MAX: u64 = 64 << 10;
+/// A follower tries a snapshot of this size without a check for room.
+const UNCHECKED_BYTES: u64 = 8 << 20;
 /// A follower may lack an entry for this long. It is far more than a sync on a busy disk, or the
 /// delay of thrifty replication.
 const LAG_MAX: Duration = Duration::from_secs(3);
@@ -132,7 +135,12 @@ impl Backpressure {
 
     /// Whether a follower must not be sent a snapshot now.
     pub(super) fn holds_back_snapshot(&self, follower: NodeId) -> bool {
-        self.catch_up(follower).is_some_and(CatchUp::waits)
+        self.catch_up(follower).is_some_and(|catch_up| {
+            match self.replica.read(Machine::level) >= Level::SEVENTEEN {
+                true => catch_up.only_lacking().waits(),
+                false => catch_up.waits(),
+            }
+        })
     }
 
     /// Whether a full follower has needed a snapshot since the last call.
@@ -222,6 +230,11 @@ impl Group {
         self.deps.shortages.is_full(node)
     }
 
+    /// A node's free space at its last report.
+    pub fn free_space_on(&self, node: NodeId) -> FreeSpace {
+        self.deps.shortages.free(node)
+    }
+
     /// Whether this node is full, and the group would get further if `other` led it.
     pub fn has_more_room_on(&self, other: NodeId) -> bool {
         let free_bytes = |node| self.deps.shortages.free_bytes_if_full(node);
@@ -270,6 +283,16 @@ impl CatchUp {
     fn by_snapshot(self) -> CatchUp {
         CatchUp {
             bytes: self.leader_bytes,
+            ..self
+        }
+    }
+
+    /// The least that a snapshot takes if the follower keeps its payloads. The follower learns the
+    /// real size, and checks it (`snapshot/room.rs`).
+    fn only_lacking(self) -> CatchUp {
+        let grown = self.leader_bytes.saturating_sub(self.follower_bytes.unwrap_or(0));
+        CatchUp {
+            bytes: grown.max(UNCHECKED_BYTES).min(self.leader_bytes),
             ..self
         }
     }

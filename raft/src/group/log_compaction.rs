@@ -167,7 +167,7 @@ impl Group {
         }
         if pressure != Pressure::None {
             // Cameras keep the WAL at its budget. If they purged everything, a follower that was
-            // restarting just then would need the whole retention again.
+            // restarting just then would need a snapshot.
             let keep_bytes = match (self.kind, pressure) {
                 (MachineKind::Video, Pressure::Some) if !is_requested => {
                     self.log.bytes_before(LogIndex(self.replica.checkpointed())) / 4 * 3
@@ -187,8 +187,8 @@ impl Group {
             self.kind,
             MachineKind::Shard | MachineKind::Series | MachineKind::Video
         ) {
-            // A follower that misses the log needs all records of the retention. Early checkpoints
-            // must not make the log shorter.
+            // A follower that misses the log needs a snapshot. Early checkpoints must not make the
+            // log shorter.
             keep_bytes = keep_bytes.max(checkpoint_bytes / 2);
             checkpoint_bytes = checkpoint_bytes.min(SHARD_BYTES_MAX);
         }

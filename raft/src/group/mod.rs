@@ -95,7 +95,7 @@ pub(crate) use proposer::InFlight;
 pub use proposer::{COMMAND_BYTES_MAX, Load, Proposals};
 pub(crate) use quiescence::Role;
 pub use replica::Replica;
-pub use shortages::{Shortage, Shortages};
+pub use shortages::{FreeSpace, Shortage, Shortages};
 pub(crate) use snapshot::Fetches;
 use state_machine::StateMachine;
 pub use tiering::Bucket;

@@ -28,6 +28,28 @@ pub enum Shortage {
     },
 }
 
+/// What a node's disk can take before it reaches a limit. Placement goes by it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FreeSpace {
+    /// The bytes up to the low watermark.
+    pub bytes: u64,
+    /// The bytes up to video's share.
+    pub video_bytes: u64,
+}
+
+impl FreeSpace {
+    /// A node that reports nothing is taken to have room.
+    pub const UNKNOWN: FreeSpace = FreeSpace {
+        bytes: u64::MAX,
+        video_bytes: u64::MAX,
+    };
+
+    /// The bytes for a video stream, or for another group.
+    pub fn bytes_for(self, is_video: bool) -> u64 {
+        self.bytes.min(if is_video { self.video_bytes } else { u64::MAX })
+    }
+}
+
 /// The latest report of each node that is short of room. Clones share it.
 #[derive(Clone, Default)]
 pub struct Shortages(Arc<Reports>);
@@ -37,6 +59,8 @@ struct Reports {
     nodes: RwLock<BTreeMap<NodeId, (Shortage, Instant)>>,
     /// Whether there is any report. Sends usually read only this.
     any: AtomicBool,
+    free: RwLock<BTreeMap<NodeId, FreeSpace>>,
+    snapshot_room: RwLock<Option<u64>>,
 }
 
 impl Shortages {
@@ -67,6 +91,32 @@ impl Shortages {
     pub fn of(&self, node: NodeId) -> Option<Shortage> {
         let nodes = self.0.nodes.read();
         nodes.get(&node).map(|(shortage, _)| shortage.clone())
+    }
+
+    /// Records a node's free space. It is rounded down by up to an eighth, so it rarely changes.
+    pub fn report_free(&self, node: NodeId, free: FreeSpace) {
+        let coarse = |bytes: u64| bytes & (u64::MAX << bytes.max(8).ilog2().saturating_sub(3));
+        let (bytes, video_bytes) = (coarse(free.bytes), coarse(free.video_bytes));
+        self.0.free.write().insert(node, FreeSpace { bytes, video_bytes });
+    }
+
+    /// A node's free space at its last report.
+    pub fn free(&self, node: NodeId) -> FreeSpace {
+        self.0
+            .free
+            .read()
+            .get(&node)
+            .copied()
+            .unwrap_or(FreeSpace::UNKNOWN)
+    }
+
+    /// Sets the bytes that a snapshot may add to this node's disk.
+    pub fn set_snapshot_room(&self, bytes: u64) {
+        *self.0.snapshot_room.write() = Some(bytes);
+    }
+
+    pub(super) fn snapshot_room(&self) -> u64 {
+        self.0.snapshot_room.read().unwrap_or(u64::MAX)
     }
 
     /// Whether a node is [`Shortage::Full`].

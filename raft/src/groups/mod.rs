@@ -259,6 +259,11 @@ impl Groups {
         self.deps.throttle.passed()
     }
 
+    /// The bytes that replicas here lack, and that the disk has no room for.
+    pub fn snapshot_bytes_without_room(&self) -> u64 {
+        self.deps.fetches.room.waiting_bytes()
+    }
+
     /// How often followers of groups that this node leads were found without entries that they had
     /// acknowledged.
     pub fn followers_reverted(&self) -> u64 {

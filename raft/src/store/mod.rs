@@ -29,7 +29,7 @@ mod memory;
 pub(crate) use blobs::Budget;
 pub(crate) use blobs::damage::{DamageReports, Location, RepairState, read_repaired};
 pub(crate) use blobs::inspect::{Diagnosis, FileContents};
-pub use blobs::{BlobOptions, BlobStore, Loaded};
+pub use blobs::{BlobOptions, BlobStore, Loaded, Numbers};
 pub use checkpointer::{CheckpointStats, Checkpointer};
 pub use error::StoreError;
 pub(crate) use files::digest::row_hash;

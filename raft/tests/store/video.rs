@@ -260,3 +260,86 @@ fn a_day_of_retention_takes_little_memory() {
     // An entry for each block would take more than 2,000 KiB.
     assert!(kib < 700);
 }
+
+/// Stages the first `count` rows of a state beside the staged payloads. Returns how many it kept.
+fn send_lacking(store: &BlobStore, state: &Machine, count: usize) -> Result<usize, StoreError> {
+    let held = store.staged_payloads(GROUP);
+    store.restage(GROUP)?;
+    let rows = state.rows().into_iter().take(count);
+    let (kept, sent): (Vec<_>, Vec<_>) = rows.partition(|row| held.has(&row.key));
+    store.keep(
+        GROUP,
+        kept.iter().map(|row| (row.key.clone(), Bytes::new())).collect(),
+    )?;
+    let puts = sent.into_iter().map(|row| (row.key, row.value.encode()).into());
+    store.stage(
+        GROUP,
+        Delta {
+            puts: puts.collect(),
+            ..Delta::default()
+        },
+    )?;
+    Ok(kept.len())
+}
+
+#[test]
+fn a_crash_in_a_snapshot_that_keeps_payloads_leaves_the_old_or_the_new_state() {
+    for cipher in [Cipher::default(), cipher::new_cipher()] {
+        for operation in 0.. {
+            let disk = CrashDisk::default().with_cipher(cipher.clone());
+            let (mut behind, mut leader) = (Camera::keeping(20), Camera::keeping(20));
+            behind.record(20, 500);
+            leader.record(29, 500);
+            let (store, old) = (store_on(&disk), behind.machine.digest());
+            behind.checkpoint(&store, true).unwrap();
+            disk.end_at(operation);
+            let mut catch_up = || {
+                store.borrow_payloads(GROUP)?;
+                let first = send_lacking(&store, &leader.machine, 35)?;
+                leader.record(2, 500);
+                let second = send_lacking(&store, &leader.machine, usize::MAX)?;
+                assert!(0 < first && first < second, "it kept {first}, then {second}");
+                store.commit(GROUP, Bytes::new(), MachineKind::Video)
+            };
+            let is_done = catch_up().is_ok();
+            for end in [End::Killed, End::Bare, End::Torn(operation)] {
+                let found = load(&store_on(&disk.after(end))).digest();
+                let is_right = found == leader.machine.digest() || (!is_done && found == old);
+                assert!(is_right, "{end:?} in operation {operation}");
+            }
+            if is_done {
+                break;
+            }
+            assert!(operation < 200, "it never succeeds");
+        }
+    }
+}
+
+#[test]
+fn a_snapshot_and_a_checkpoint_do_not_remove_each_other_s_files() {
+    let disk = CrashDisk::default();
+    let store = store_on(&disk);
+    let (mut behind, mut leader) = (Camera::keeping(20), Camera::keeping(20));
+    behind.record(20, 500);
+    leader.record(29, 500);
+    let old = behind.machine.digest();
+    behind.checkpoint(&store, true).unwrap();
+    store.borrow_payloads(GROUP).unwrap();
+    send_lacking(&store, &leader.machine, usize::MAX).unwrap();
+    let unknown = raft::machine::row::numbered_key(raft::machine::tables::MESSAGES, 999);
+    let kept = store.keep(GROUP, vec![(unknown, Bytes::new())]);
+    assert!(matches!(kept, Err(StoreError::Unreadable(_))));
+    store.borrow_payloads(GROUP).unwrap();
+    disk.set_room(Some(0));
+    let sent = send_lacking(&store, &leader.machine, usize::MAX);
+    assert!(matches!(sent, Err(StoreError::Full(_))));
+    disk.set_room(None);
+    assert_eq!(load(&store).digest(), old);
+
+    store.borrow_payloads(GROUP).unwrap();
+    // This moves all blocks to new files.
+    behind.checkpoint(&store, true).unwrap();
+    send_lacking(&store, &leader.machine, usize::MAX).unwrap();
+    store.commit(GROUP, Bytes::new(), MachineKind::Video).unwrap();
+    assert_eq!(load(&store).digest(), leader.machine.digest());
+}

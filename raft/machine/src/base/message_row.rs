@@ -242,6 +242,25 @@ impl MessageRow {
         self.payload.approximate_bytes()
     }
 
+    /// Its approximate size in a sum. A block of a run counts as the mean, not as the largest.
+    pub fn mean_bytes(&self) -> u64 {
+        if let Payload::OnDisk(stored) = &self.payload
+            && let Some(run) = stored.run()
+        {
+            return run.bytes / (run.numbers.end - run.numbers.start);
+        }
+        self.approximate_bytes()
+    }
+
+    /// The same payload with a history from [`MessageRow::encode_history`].
+    ///
+    /// # Errors
+    /// If the history is corrupt.
+    pub fn with_history(self, history: Bytes) -> Result<MessageRow, LoadError> {
+        let history = MessageRecord::of(history)?.history()?;
+        Ok(MessageRow { history, ..self })
+    }
+
     pub(crate) fn payload(&self) -> &Payload {
         &self.payload
     }

@@ -22,7 +22,7 @@ use super::wakes::Wakes;
 use super::{DirtyGroups, Group, Prelude, epoch};
 use crate::cadence::Cadence;
 use crate::env::Env;
-use crate::group::snapshot::{Wanted, fetch};
+use crate::group::snapshot::{Download, Wanted};
 use crate::group::wire;
 use crate::machine::MachineKind;
 use crate::node_liveness::NodeLiveness;
@@ -266,18 +266,31 @@ impl Opening<'_> {
         let first = replicas.iter().filter(|node| Some(**node) == begun_with);
         let others = replicas.iter().filter(|node| Some(**node) != begun_with);
         for node in first.chain(others).filter(|n| **n != deps.peers.me()) {
-            let fetched = match fetch(deps, id, *node, wanted).await {
+            let download = Download {
+                deps,
+                group: id,
+                from: *node,
+                wanted,
+                own: None,
+                // Only the latest state must come from the leader.
+                replicas: if matches!(wanted, Wanted::Latest) {
+                    replicas
+                } else {
+                    &[]
+                },
+            };
+            let mut fetched = match download.run().await {
                 Ok(fetched) => fetched,
                 Err(status) => {
                     tracing::debug!(group = %id, %node, %status, "no snapshot from this peer yet");
                     continue;
                 }
             };
+            fetched.hold.drop_payloads();
             let (meta, level) = wire::header_from(&fetched.header, deps.env.level)?;
             let term = meta.last_log_id.map_or(0, |last| *last.leader_id);
             if epoch::of_term(term) < epoch {
                 tracing::debug!(group = %id, %node, "this peer's snapshot is from an earlier epoch");
-                deps.fetches.forget(id).await;
                 continue;
             }
             match deps

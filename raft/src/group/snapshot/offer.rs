@@ -11,7 +11,8 @@ use openraft::{AnyError, Snapshot};
 use tokio::time::Instant;
 use tonic::Status;
 
-use super::fetch::{Fetched, Wanted, fetch};
+use super::download::{Download, Wanted};
+use super::fetch::Fetched;
 use crate::feature_level::{Level, LevelError};
 use crate::group::replica::Replica;
 use crate::group::state_machine::Rows;
@@ -86,7 +87,7 @@ async fn silence(replica: &Replica, to: NodeId) {
             _ => SILENCE_MAX,
         };
         let used = sender.map_or(begun, |sender| sender.used());
-        if used.max(begun).elapsed() > timeout {
+        if used.max(begun).elapsed() > timeout && !replica.senders().is_elsewhere(to) {
             return;
         }
     }
@@ -115,7 +116,18 @@ impl Group {
         let from = vote.leader_id.voted_for;
         let fetched = async {
             let _slot = self.deps.fetches.slot(self.id, from).await?;
-            fetch(&self.deps, self.id, from, Wanted::Covering(offer.applied)).await
+            let is_sound =
+                self.replica.broken().is_none() && self.verification().divergence.is_none();
+            let voters: Vec<NodeId> = self.raft.voter_ids().collect();
+            let download = Download {
+                deps: &self.deps,
+                group: self.id,
+                from,
+                wanted: Wanted::Covering(offer.applied),
+                own: is_sound.then_some(&*self.replica),
+                replicas: &voters,
+            };
+            download.run().await
         };
         let fetched = self.closing.run_until_cancelled(fetched).await;
         let Fetched { header, hold } =
@@ -142,10 +154,12 @@ impl Group {
         };
         let taken = self.raft.install_full_snapshot(vote, snapshot).await;
         let taken = taken.map_err(|e| Status::failed_precondition(e.to_string()))?;
-        // A snapshot that was not installed is still staged.
-        if let Some(hold) = self.deps.fetches.hold(self.id)
-            && hold.from.is_none()
+        // A snapshot that was not installed is still staged. A newer leader can use its payloads.
+        if taken.vote <= vote
+            && let Some(mut hold) = self.deps.fetches.hold(self.id)
+            && hold.transfer.from.is_none()
         {
+            hold.drop_payloads();
             let unstaged = self.deps.checkpointer.unstage(self.id).await;
             unstaged.map_err(|e| Status::internal(e.to_string()))?;
         }

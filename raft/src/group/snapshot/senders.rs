@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::time::Duration;
 
 use parking_lot::Mutex;
 use tokio::time::Instant;
@@ -12,10 +13,15 @@ use crate::group::types::SnapshotMeta;
 use crate::machine::{Delta, Stored};
 use crate::types::NodeId;
 
+/// A receiver's report that a follower is sending to it counts for this long.
+const ELSEWHERE_MAX: Duration = Duration::from_secs(20);
+
 /// The running and recently finished transfers.
 #[derive(Default)]
 pub(crate) struct SnapshotSenders {
     open: Mutex<Vec<Arc<SnapshotSender>>>,
+    /// The time of each receiver's last such report.
+    elsewhere: Mutex<BTreeMap<NodeId, Instant>>,
 }
 
 impl SnapshotSenders {
@@ -49,7 +55,30 @@ impl SnapshotSenders {
     /// When a receiver last asked for a part, and of which sender.
     pub(crate) fn used(&self) -> Option<(Instant, u64)> {
         let open = self.open.lock();
-        open.iter().map(|sender| (sender.used(), sender.id)).max()
+        let elsewhere = self.elsewhere.lock().values().max().copied();
+        let elsewhere = elsewhere.filter(|at| at.elapsed() < ELSEWHERE_MAX);
+        let used = open.iter().map(|sender| (sender.used(), sender.id));
+        used.chain(elsewhere.map(|at| (at, 0))).max()
+    }
+
+    /// Notes that a node is getting payloads from a follower.
+    pub(crate) fn note_elsewhere(&self, node: NodeId) {
+        let mut elsewhere = self.elsewhere.lock();
+        elsewhere.retain(|_, at| at.elapsed() < ELSEWHERE_MAX);
+        elsewhere.insert(node, Instant::now());
+    }
+
+    /// Whether it still is.
+    pub(crate) fn is_elsewhere(&self, node: NodeId) -> bool {
+        self.elsewhere
+            .lock()
+            .get(&node)
+            .is_some_and(|at| at.elapsed() < ELSEWHERE_MAX)
+    }
+
+    /// Drops a transfer that its receiver has ended.
+    pub(crate) fn cancel(&self, id: u64) {
+        retain(&mut self.open.lock(), |sender| sender.id != id);
     }
 
     /// Notes a cut of the state, under the state's lock.

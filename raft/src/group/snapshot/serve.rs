@@ -8,6 +8,7 @@ use openraft::async_runtime::WatchReceiver;
 use tokio::time::Instant;
 use tonic::Status;
 
+use super::omit::{OMITTED_BYTES, Omissions, omitted_row};
 use super::sender::{Progress, RowUpdate, SnapshotSender};
 use crate::feature_level::Level;
 use crate::group::types::SnapshotMeta;
@@ -38,6 +39,14 @@ impl Group {
                 "the state of {} has level {level}, and node {} knows levels up to {known}",
                 self.id, request.from
             )));
+        }
+        if request.cancel {
+            self.replica.senders().cancel(request.snapshot_id);
+            return Ok(pb::SnapshotChunk::default());
+        }
+        if request.elsewhere {
+            self.replica.senders().note_elsewhere(NodeId(request.from));
+            return Ok(pb::SnapshotChunk::default());
         }
         let sender = if request.snapshot_id == 0 {
             let sender = self.start_sender(request).await?;
@@ -71,14 +80,26 @@ impl Group {
         }
         let words = progress.first(self.deps.snapshots.chunk_bytes);
         let count = words.len();
+        let (omitted, words): (Vec<_>, _) =
+            words.into_iter().partition(|word| progress.omissions.omits(word));
         chunk.rows = self.encode(words).await?;
+        chunk.rows.extend(omitted.into_iter().map(omitted_row));
         let row_bytes =
             |row: &pb::SnapshotRow| row.key.len() + row.value.as_ref().map_or(0, Bytes::len);
         let bytes = chunk.rows.iter().map(row_bytes).sum();
         self.deps.throttle.pass(bytes).await;
         sender.touch();
+        let progress = &mut *progress;
+        let lacking_bytes = progress.omissions.count(progress.drawn.drain(..count));
+        if self.deps.env.level >= Level::SEVENTEEN {
+            // Read after the rows, so that it covers them.
+            chunk.applied = self
+                .replica
+                .view(|state| state.applied.as_ref().map(wire::log_id_to));
+            chunk.omits = progress.omissions.held.is_some();
+            chunk.lacking_bytes = lacking_bytes;
+        }
         progress.last = Some(chunk.clone());
-        progress.drawn.drain(..count);
         Ok(chunk)
     }
 
@@ -92,8 +113,13 @@ impl Group {
                 .map_err(|_| Status::deadline_exceeded("no majority has confirmed this leader"))?;
             confirmed.map_err(|e| Status::failed_precondition(e.to_string()))?;
         }
+        let held = match &request.held {
+            Some(held) if self.deps.env.level >= Level::SEVENTEEN => self.accept_held(held).await?,
+            _ => None,
+        };
+        let omissions = Omissions::new(held, self.replica.read(Machine::stored_bytes));
         let id = self.deps.env.random.next_u64().max(1);
-        self.replica.view(|state| {
+        let sender = self.replica.view(|state| {
             let applied = state.applied.as_ref();
             if applied.is_none_or(|applied| applied.index < request.at_least) {
                 return Err(Status::failed_precondition(
@@ -106,7 +132,9 @@ impl Group {
                 self.deps.snapshots.chunk_bytes,
                 state,
             ))
-        })
+        })?;
+        sender.progress.lock().await.omissions = omissions;
+        Ok(sender)
     }
 
     /// Takes the next rows, or none after a timeout. Returns the metadata once the snapshot is
@@ -124,6 +152,8 @@ impl Group {
                 let is_cut = self.replica.is_checkpointed(state);
                 sender.read(state, is_cut)
             });
+            let are_omitted =
+                !read.is_empty() && read.iter().all(|row| progress.omissions.omits(row));
             progress.drawn.extend(read);
             let finished = match progress.drawn.is_empty() {
                 true => sender.draw_changed(progress),
@@ -137,6 +167,11 @@ impl Group {
                 // Never lower than that of the rows: levels only rise.
                 let level = self.replica.read(Machine::level);
                 return Ok(Some(wire::header_to(&meta, level)));
+            }
+            let has_room = progress.drawn.len() * OMITTED_BYTES < self.deps.snapshots.chunk_bytes;
+            if are_omitted && has_room && begun.elapsed() < CUT_WAIT {
+                tokio::task::yield_now().await;
+                continue;
             }
             if !progress.drawn.is_empty() || begun.elapsed() > CUT_WAIT {
                 return Ok(None);
@@ -152,7 +187,10 @@ impl Group {
         for (key, value) in words {
             match value {
                 Some(value) => there.push(Row { key, value }),
-                None => rows.push(pb::SnapshotRow { key, value: None }),
+                None => rows.push(pb::SnapshotRow {
+                    key,
+                    ..Default::default()
+                }),
             }
         }
         let there = store::encode(&self.deps.env.io, there).await;
@@ -163,6 +201,7 @@ impl Group {
         let there = there.into_iter().map(|(key, value)| pb::SnapshotRow {
             key,
             value: Some(value),
+            omitted: false,
         });
         rows.extend(there);
         Ok(rows)

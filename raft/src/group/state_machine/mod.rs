@@ -202,7 +202,7 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
         meta: &SnapshotMeta,
         snapshot: Rows,
     ) -> Result<(), io::Error> {
-        let Rows::Staged(_hold, level) = snapshot else {
+        let Rows::Staged(mut hold, level) = snapshot else {
             // openraft does this only to a state machine that starts empty, which this one never
             // does.
             return Err(io::Error::new(
@@ -210,6 +210,8 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
                 "cannot install a replica's own state as a snapshot",
             ));
         };
+        let borrows = hold.borrows;
+        hold.drop_payloads();
         let mut installed = self.installed.lock().await;
         let machine = self
             .checkpointer
@@ -218,7 +220,10 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
         let machine = machine.map_err(|error| {
             let reason = format!("the leader's state cannot be loaded: {error}");
             let index = meta.last_log_id.map(|id| id.index);
-            if error.is_of_one_group() {
+            if borrows && matches!(error, StoreError::Unreadable(_)) {
+                // This replica's own files may be the cause. It gets a whole copy next.
+                self.replica.break_off(Cause::Files, index, &reason);
+            } else if error.is_of_one_group() {
                 self.replica.break_off(Cause::Entry, index, &reason);
             } else if let StoreError::Full(_) = error {
                 // The state is asked for again when the replica is opened anew.

@@ -75,6 +75,10 @@ impl Chunks {
         self.by_first.len()
     }
 
+    pub(super) fn iter_mut(&mut self) -> impl Iterator<Item = (u64, &mut Entry)> {
+        self.by_first.iter_mut().map(|(first, entry)| (*first, entry))
+    }
+
     pub(super) fn insert(&mut self, first: u64, entry: Entry) {
         self.by_first.insert(first, entry);
     }

@@ -119,7 +119,7 @@ impl BlobIndex {
 }
 
 /// The sequence of the message that a row is about.
-fn message_in(key: &[u8]) -> Option<u64> {
+pub(super) fn message_in(key: &[u8]) -> Option<u64> {
     (key.first() == Some(&tables::MESSAGES)).then_some(())?;
     number_in_key(key).ok()
 }

@@ -34,6 +34,7 @@ mod index;
 pub(super) mod inspect;
 mod open_files;
 mod patches;
+mod reuse;
 mod runs;
 mod segments;
 mod stage;
@@ -43,6 +44,8 @@ pub(crate) use budget::Budget;
 pub(super) use checkpoint::Begun;
 use index::BlobIndex;
 use open_files::OpenFiles;
+pub use reuse::Numbers;
+use reuse::Staged;
 
 /// Payload files that are open at a time: a quarter of a node's reserved descriptors.
 const OPEN_FILES_MAX: usize = 128;
@@ -93,7 +96,7 @@ pub struct BlobStore {
     pub(super) budget: Budget,
     indexes: Mutex<BTreeMap<GroupId, BlobIndex>>,
     /// The indexes of staged snapshots.
-    staged: Mutex<BTreeMap<GroupId, BlobIndex>>,
+    staged: Mutex<BTreeMap<GroupId, Staged>>,
 }
 
 impl BlobStore {

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use bytes::Bytes;
 
+use super::reuse::Staged;
 use super::{BlobStore, Loaded, files};
 use crate::machine::{Delta, LoadError, Machine, MachineKind, MessageRow, Row, RowValue, tables};
 use crate::store::{Checkpoint, StoreError};
@@ -16,32 +17,39 @@ impl BlobStore {
     /// # Errors
     /// Any error of the store; [`StoreError::Unreadable`] if a value makes no sense.
     pub fn stage(&self, group: GroupId, part: Delta) -> Result<(), StoreError> {
-        let known = self.staged.lock().remove(&group);
-        let mut index = match known {
-            _ if part.clear => {
-                self.remove_orphans(group)?;
-                self.new_index(group)?
-            }
-            Some(index) => index,
-            None => return Err(StoreError::NotStaged(group)),
-        };
         let clear = part.clear;
-        let part = Delta {
-            clear: false,
-            deletes: part.deletes,
-            puts: part.puts.into_iter().map(as_message).collect::<Result<_, _>>()?,
-        };
-        let staged = index.put_away(part).and_then(|(mut part, _)| {
-            part.clear = clear;
-            self.rows.stage(group, part)
-        });
-        if let Err(StoreError::Full(_)) = &staged {
-            // It created all its files.
-            index.remove_from(0)?;
+        if clear {
+            self.staged.lock().remove(&group);
+            self.remove_orphans(group)?;
+            let staged = Staged::new(self.new_index(group)?);
+            self.staged.lock().insert(group, staged);
+        }
+        self.change_staged(group, |staged| {
+            part.puts.iter().for_each(|row| staged.confirm(&row.key));
+            let (rows, _) = staged.index.put_away(Delta {
+                clear: false,
+                deletes: part.deletes,
+                puts: part.puts.into_iter().map(as_message).collect::<Result<_, _>>()?,
+            })?;
+            Ok(Delta { clear, ..rows })
+        })
+    }
+
+    /// Changes the staged payloads, and stages the resulting rows. An error ends the snapshot.
+    pub(super) fn change_staged(
+        &self,
+        group: GroupId,
+        change: impl FnOnce(&mut Staged) -> Result<Delta, StoreError>,
+    ) -> Result<(), StoreError> {
+        let staged = self.staged.lock().remove(&group);
+        let mut staged = staged.ok_or(StoreError::NotStaged(group))?;
+        let written = change(&mut staged).and_then(|rows| self.rows.stage(group, rows));
+        if let Err(StoreError::Full(_)) = &written {
+            staged.index.remove_from(staged.first_own_file)?;
             self.unstage(group)?;
         }
-        staged?;
-        self.staged.lock().insert(group, index);
+        written?;
+        self.staged.lock().insert(group, staged);
         Ok(())
     }
 
@@ -55,6 +63,7 @@ impl BlobStore {
         header: Bytes,
         kind: MachineKind,
     ) -> Result<Machine, StoreError> {
+        self.change_staged(group, |staged| Ok(staged.finish()))?;
         let rows = self.rows.staged(group)?;
         let checkpoint = Checkpoint {
             header: header.clone(),
@@ -120,7 +129,7 @@ impl BlobStore {
     /// The files of a staged snapshot.
     pub(super) fn files_of_staged(&self, group: GroupId) -> BTreeSet<u64> {
         let staged = self.staged.lock();
-        let index = staged.get(&group);
+        let index = staged.get(&group).map(|staged| &staged.index);
         index.map_or_else(BTreeSet::new, |index| index.open.keys().copied().collect())
     }
 }

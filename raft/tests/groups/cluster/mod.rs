@@ -19,6 +19,7 @@ use crate::node::{TIMEOUT, messages, options, send};
 use crate::quiet::make_lead;
 use crate::simulated;
 
+mod catch_up;
 mod followers;
 mod parking;
 mod slow_link;

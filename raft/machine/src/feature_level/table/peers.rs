@@ -51,13 +51,34 @@ pub(super) const PEERS: &[Tags] = &[
     tags("peer.proto::Sizes", &[1..=2], &[]),
     tags("peer.proto::SizesReply", &[1..=7], &[]),
     tags("peer.proto::Moving", &[1..=3], &[]),
-    tags("peer.proto::NodeStateReply", &[1..=7], &[]),
+    tags(
+        "peer.proto::NodeStateReply",
+        &[1..=7],
+        &[(8, Level::SEVENTEEN), (9, Level::SEVENTEEN)],
+    ),
     tags("peer.proto::Failure", &[1..=2], &[]),
     tags("peer.proto::HelloRequest", &[1..=5], &[]),
     tags("peer.proto::HelloReply", &[1..=8], &[]),
     tags("peer.proto::SnapshotOffer", &[1..=6], &[]),
     tags("peer.proto::SnapshotTaken", &[1..=1], &[]),
-    tags("peer.proto::SnapshotRequest", &[1..=9], &[]),
-    tags("peer.proto::SnapshotChunk", &[1..=4], &[]),
-    tags("peer.proto::SnapshotRow", &[1..=2], &[]),
+    tags(
+        "peer.proto::SnapshotRequest",
+        &[1..=9],
+        &[
+            (10, Level::SEVENTEEN),
+            (11, Level::SEVENTEEN),
+            (12, Level::SEVENTEEN),
+        ],
+    ),
+    tags("peer.proto::HeldPayloads", &[1..=2], &[]),
+    tags(
+        "peer.proto::SnapshotChunk",
+        &[1..=4],
+        &[
+            (5, Level::SEVENTEEN),
+            (6, Level::SEVENTEEN),
+            (7, Level::SEVENTEEN),
+        ],
+    ),
+    tags("peer.proto::SnapshotRow", &[1..=2], &[(3, Level::SEVENTEEN)]),
 ];

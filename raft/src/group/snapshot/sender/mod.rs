@@ -15,6 +15,7 @@ use parking_lot::Mutex;
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
+use super::omit::{OMITTED_BYTES, Omissions};
 use crate::group::replica::State;
 use crate::group::types::SnapshotMeta;
 use crate::machine::row::numbered_key;
@@ -250,6 +251,7 @@ pub(crate) struct Progress {
     /// Rows for the next chunks. They are removed only once a chunk is built, because that may be
     /// cancelled.
     pub(crate) drawn: VecDeque<RowUpdate>,
+    pub(super) omissions: Omissions,
     /// The changes of all cuts since the start, each key once.
     changed: BTreeMap<Bytes, Option<RowValue>>,
 }
@@ -286,7 +288,10 @@ impl Progress {
         let mut bytes = 0;
         let first = self.drawn.iter().take_while(|word| {
             let fits = bytes < bytes_max;
-            bytes += approximate_bytes(word);
+            bytes += match self.omissions.omits(word) {
+                true => OMITTED_BYTES,
+                false => approximate_bytes(word),
+            };
             fits
         });
         first.cloned().collect()

@@ -1,0 +1,309 @@
+//! Chooses the nodes that a snapshot comes from, and requests its chunks.
+//!
+//! Each transfer names the payloads that are here already, so none starts at zero. That also lets
+//! a follower do most of the work: it sends the payloads, and the leader then omits them. The state
+//! that is installed is always the last transfer's.
+
+use std::time::Duration;
+
+use bytes::Bytes;
+use tokio::time::Instant;
+use tonic::{Code, Status};
+
+use super::fetch::{Fetch, Fetched};
+use crate::feature_level::Level;
+use crate::group::open::GroupDeps;
+use crate::group::replica::Replica;
+use crate::group::wire;
+use crate::machine::tables;
+use crate::peers::pb;
+use crate::peers::snapshot::Connection;
+use crate::store::StoreError;
+use crate::types::{GroupId, NodeId};
+
+/// An unreachable or silent node is retried for this long, and at least once after a timeout.
+const RETRY_TIMEOUT: Duration = Duration::from_secs(20);
+const RETRY_PAUSE: Duration = Duration::from_millis(200);
+/// A follower is asked if the lacking bytes exceed this multiple of a part, and of the rows so far,
+/// which are then sent again.
+const FOLLOWER_FACTOR: u64 = 4;
+/// The interval at which the leader hears that a follower is still sending.
+const REASSURE: Duration = Duration::from_secs(3);
+
+/// The requirement on a snapshot.
+#[derive(Clone, Copy)]
+pub(crate) enum Wanted {
+    /// It must include the entry at this index.
+    Covering(u64),
+    /// It must include everything committed before the request, as confirmed by the leader.
+    Latest,
+}
+
+/// A snapshot to download.
+pub(crate) struct Download<'a> {
+    pub(crate) deps: &'a GroupDeps,
+    pub(crate) group: GroupId,
+    /// The node whose state is wanted.
+    pub(crate) from: NodeId,
+    pub(crate) wanted: Wanted,
+    /// The replica here, if its payloads can be trusted.
+    pub(crate) own: Option<&'a Replica>,
+    /// The nodes that may send payloads in place of `from`.
+    pub(crate) replicas: &'a [NodeId],
+}
+
+impl Download<'_> {
+    /// Downloads the snapshot, and stages it.
+    ///
+    /// # Errors
+    /// Any failure that outlasts the retries; RESOURCE_EXHAUSTED if it does not fit on the disk.
+    pub(crate) async fn run(self) -> Result<Fetched, Status> {
+        let (deps, group) = (self.deps, self.group);
+        let hold = deps.fetches.hold(group);
+        let mut hold = hold.ok_or_else(|| Status::aborted("another snapshot is being received"))?;
+        if hold.borrows && self.own.is_none() {
+            hold.drop_payloads();
+        }
+        let is_other = |node: &NodeId| {
+            ![self.from, deps.peers.me()].contains(node) && deps.peers.is_connected(*node)
+        };
+        let mut followers: Vec<_> = self.replicas.iter().copied().filter(is_other).collect();
+        // The groups of a node start with different followers.
+        let first = group.0 as usize % followers.len().max(1);
+        followers.rotate_left(first);
+        loop {
+            let header = self.transfer(&mut hold, self.from, !followers.is_empty()).await?;
+            if let Some(header) = header {
+                let (bytes, kept_payloads) = (hold.transfer.bytes, hold.transfer.omitted);
+                tracing::info!(%group, from = %self.from, bytes, kept_payloads, "received a snapshot");
+                hold.end_transfer();
+                deps.fetches.room.forget(group);
+                return Ok(Fetched { header, hold });
+            }
+            tokio::select! {
+                biased;
+                () = self.ask_followers(&mut hold, std::mem::take(&mut followers)) => {}
+                () = self.reassure() => {}
+            }
+        }
+    }
+
+    /// Stages the payloads of the first follower that has them.
+    async fn ask_followers(&self, fetch: &mut Fetch, followers: Vec<NodeId>) {
+        let group = self.group;
+        for from in followers {
+            match self.transfer(fetch, from, false).await {
+                Ok(_) => return tracing::info!(%group, %from, "received payloads from a follower"),
+                Err(status) => {
+                    tracing::info!(%group, %from, %status, "a follower cannot send payloads")
+                }
+            }
+        }
+    }
+
+    /// Keeps the leader waiting. It never returns.
+    async fn reassure(&self) {
+        let mut connection = None;
+        loop {
+            tokio::time::sleep(REASSURE).await;
+            let request = pb::SnapshotRequest {
+                elsewhere: true,
+                ..self.request(self.from)
+            };
+            let _ = self.read(&mut connection, request).await;
+        }
+    }
+
+    /// Runs or resumes one transfer. Returns no header if a follower has sent what it has, or if
+    /// one is to be asked.
+    async fn transfer(
+        &self,
+        fetch: &mut Fetch,
+        from: NodeId,
+        has_followers: bool,
+    ) -> Result<Option<Bytes>, Status> {
+        let (deps, group, is_final) = (self.deps, self.group, from == self.from);
+        deps.fetches.room.check_again(deps, group)?;
+        let mut connection = None;
+        let mut is_begun = is_final && fetch.transfer.from == Some(from);
+        loop {
+            let chunk = match is_begun {
+                true => self.next_chunk(fetch, from, &mut connection).await?,
+                false => Some(self.first_chunk(fetch, from, &mut connection).await?),
+            };
+            is_begun = chunk.is_some();
+            let Some(chunk) = chunk else { continue };
+            let (lacking, is_empty) = (chunk.lacking_bytes, chunk.rows.is_empty());
+            let is_payload = |row: &pb::SnapshotRow| row.key.first() == Some(&tables::MESSAGES);
+            let is_at_payloads = chunk.rows.iter().any(is_payload);
+            let header = fetch.take(chunk)?;
+            let lacking = lacking.filter(|_| header.is_none()).unwrap_or(0);
+            if let Err(status) = deps.fetches.room.check(deps, group, lacking) {
+                self.cancel(fetch, from, &mut connection).await;
+                fetch.drop_payloads();
+                deps.checkpointer.unstage(group).await.map_err(aborted)?;
+                return Err(status);
+            }
+            // A follower that waits for a checkpoint has sent all but its newest payloads.
+            let is_over = header.is_some() || (!is_final && is_empty);
+            let part_bytes = deps.snapshots.part_bytes;
+            if is_over || fetch.transfer.waiting_bytes >= part_bytes {
+                fetch.give(deps, group).await?;
+            }
+            if is_over && is_final {
+                return Ok(header);
+            }
+            let is_large = lacking / FOLLOWER_FACTOR > fetch.transfer.bytes.max(part_bytes as u64);
+            if is_over || (has_followers && is_at_payloads && is_large) {
+                self.cancel(fetch, from, &mut connection).await;
+                return Ok(None);
+            }
+        }
+    }
+
+    /// Starts a transfer. What another node has sent stays until this one has answered.
+    async fn first_chunk(
+        &self,
+        fetch: &mut Fetch,
+        from: NodeId,
+        connection: &mut Option<Connection>,
+    ) -> Result<pb::SnapshotChunk, Status> {
+        let is_final = from == self.from;
+        let held = self
+            .held(fetch, self.own.filter(|_| is_final))
+            .await
+            .map_err(aborted)?;
+        // Without payloads it still tells whether a follower is of the same epoch.
+        let held = held.filter(|held| !is_final || !held.bounds.is_empty());
+        let may_omit = held.is_some();
+        let request = pb::SnapshotRequest {
+            held,
+            ..self.request(from)
+        };
+        let chunk = self.read(connection, request).await?;
+        let keeps = may_omit && chunk.omits;
+        if !keeps && !is_final {
+            return Err(Status::failed_precondition("it has another epoch or version"));
+        }
+        fetch.restart(self.deps, self.group, keeps).await?;
+        // A follower's transfer is never resumed: no leader has confirmed it as the latest.
+        fetch.transfer.from = is_final.then_some(from);
+        Ok(chunk)
+    }
+
+    /// The payloads of an earlier transfer, or else those of the checkpoint of `own`.
+    async fn held(
+        &self,
+        fetch: &mut Fetch,
+        own: Option<&Replica>,
+    ) -> Result<Option<pb::HeldPayloads>, StoreError> {
+        let (store, group) = (&self.deps.checkpointer, self.group);
+        if self.deps.env.level < Level::SEVENTEEN {
+            return Ok(None);
+        }
+        let staged =
+            || store.run(group, move |store| Ok(store.staged_payloads(group).into_bounds()));
+        let mut bounds = match fetch.as_of {
+            Some(_) => staged().await?,
+            None => Vec::new(),
+        };
+        if let Some(own) = own.filter(|_| bounds.is_empty() && !fetch.needs_all) {
+            fetch.drop_payloads();
+            store
+                .run(group, move |store| store.borrow_payloads(group))
+                .await?;
+            bounds = staged().await?;
+            fetch.borrows = !bounds.is_empty();
+            // Read last, so that it covers the checkpoint.
+            fetch.as_of = own.view(|state| state.applied.as_ref().map(wire::log_id_to));
+        }
+        let as_of = fetch.as_of;
+        Ok(as_of.map(|_| pb::HeldPayloads { as_of, bounds }))
+    }
+
+    /// Requests the next chunk; `None` if the transfer must restart.
+    async fn next_chunk(
+        &self,
+        fetch: &mut Fetch,
+        from: NodeId,
+        connection: &mut Option<Connection>,
+    ) -> Result<Option<pb::SnapshotChunk>, Status> {
+        let begun = Instant::now();
+        loop {
+            let request = pb::SnapshotRequest {
+                snapshot_id: fetch.transfer.snapshot_id,
+                number: fetch.transfer.next,
+                ..self.request(from)
+            };
+            match self.read(connection, request).await {
+                Err(status) if status.code() == Code::NotFound && from == self.from => {
+                    tracing::info!(group = %self.group, %from, %status, "the snapshot transfer must restart");
+                    fetch.end_transfer();
+                    return Ok(None);
+                }
+                Err(status) if is_transient(&status) && begun.elapsed() <= RETRY_TIMEOUT => {
+                    tokio::time::sleep(RETRY_PAUSE).await;
+                }
+                other => return other.map(Some),
+            }
+        }
+    }
+
+    /// Ends the transfer on both sides. A sender that does not hear of it times out.
+    async fn cancel(&self, fetch: &mut Fetch, from: NodeId, connection: &mut Option<Connection>) {
+        let request = pb::SnapshotRequest {
+            snapshot_id: fetch.transfer.snapshot_id,
+            cancel: true,
+            ..self.request(from)
+        };
+        fetch.end_transfer();
+        let _ = self.read(connection, request).await;
+    }
+
+    fn request(&self, to: NodeId) -> pb::SnapshotRequest {
+        pb::SnapshotRequest {
+            group: self.group.0,
+            cluster: self.deps.peers.cluster(),
+            to: to.0,
+            from: self.deps.peers.me().0,
+            at_least: match self.wanted {
+                Wanted::Covering(index) if to == self.from => index,
+                _ => 0,
+            },
+            latest: matches!(self.wanted, Wanted::Latest) && to == self.from,
+            level: self.deps.env.level.0,
+            ..Default::default()
+        }
+    }
+
+    /// Sends a request, on a new connection if there is none. An error drops the connection.
+    async fn read(
+        &self,
+        connection: &mut Option<Connection>,
+        request: pb::SnapshotRequest,
+    ) -> Result<pb::SnapshotChunk, Status> {
+        let mut open = match connection.take() {
+            Some(open) => open,
+            None => Connection::to(&self.deps.peers, NodeId(request.to)).await?,
+        };
+        let chunk = open.read(request).await?;
+        *connection = Some(open);
+        Ok(chunk)
+    }
+}
+
+fn aborted(error: StoreError) -> Status {
+    Status::aborted(error.to_string())
+}
+
+/// Whether the error may be temporary.
+fn is_transient(status: &Status) -> bool {
+    matches!(
+        status.code(),
+        Code::Unavailable
+            | Code::DeadlineExceeded
+            | Code::Unknown
+            | Code::Cancelled
+            | Code::Internal
+    )
+}

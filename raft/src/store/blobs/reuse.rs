@@ -1,0 +1,178 @@
+//! Lets a staged snapshot keep payloads that are already in files.
+//!
+//! Its index starts with the chunks of the checkpoint, or of an interrupted transfer. The sender
+//! names each payload that is still live, and the others are dropped at the commit. The files are
+//! shared with the checkpoint until then, so a snapshot never writes to them or removes them.
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+
+use super::BlobStore;
+use super::delta::message_in;
+use super::index::BlobIndex;
+use crate::machine::{Bits, Delta, Row};
+use crate::store::StoreError;
+use crate::types::GroupId;
+
+/// The payloads of a staged snapshot.
+pub(super) struct Staged {
+    pub(super) index: BlobIndex,
+    /// Files with lower numbers are the checkpoint's.
+    pub(super) first_own_file: u64,
+    /// The payloads that the sender has not named yet, by chunk.
+    unconfirmed: BTreeMap<u64, Bits>,
+}
+
+/// A set of payload numbers.
+#[derive(Clone, Debug, Default)]
+pub struct Numbers {
+    /// The start and the end of each range, in ascending order.
+    bounds: Vec<u64>,
+}
+
+impl BlobStore {
+    /// Replaces the staged snapshot by one that has the payloads of the loaded checkpoint.
+    /// [`BlobStore::restage`] must follow before its first part.
+    ///
+    /// # Errors
+    /// Any error of the store.
+    pub fn borrow_payloads(&self, group: GroupId) -> Result<(), StoreError> {
+        self.unstage(group)?;
+        let mut index = self.new_index(group)?;
+        if let Some(current) = self.indexes.lock().get(&group) {
+            for (first, entry) in current.chunks.iter() {
+                index.chunks.insert(first, entry.clone());
+            }
+            index.open = current.open.clone();
+            index.next_file = index.next_file.max(current.next_file);
+            (index.has_blocks, index.has_points) = (current.has_blocks, current.has_points);
+        }
+        self.staged.lock().insert(group, Staged::new(index));
+        Ok(())
+    }
+
+    /// The payloads that the staged snapshot has in files; the lowest, if they are very scattered.
+    pub fn staged_payloads(&self, group: GroupId) -> Numbers {
+        let (staged, mut numbers) = (self.staged.lock(), Numbers::default());
+        for (first, entry) in staged.get(&group).iter().flat_map(|it| it.index.chunks.iter()) {
+            entry.live.iter().for_each(|at| numbers.push(first + at));
+        }
+        numbers
+    }
+
+    /// Starts the staged snapshot again, without its rows but with its payloads.
+    ///
+    /// # Errors
+    /// Any error of the store.
+    pub fn restage(&self, group: GroupId) -> Result<(), StoreError> {
+        self.change_staged(group, |staged| {
+            let Staged {
+                index, unconfirmed, ..
+            } = staged;
+            unconfirmed.clear();
+            index.end = 0;
+            for (first, entry) in index.chunks.iter_mut() {
+                (entry.with_row, entry.changed) = (Bits::default(), true);
+                unconfirmed.insert(first, entry.live.clone());
+                // Payloads between these chunks become rows, so that no new chunk overlaps them.
+                index.end = first + entry.live.iter().last().unwrap_or(0) + 1;
+            }
+            Ok(Delta::whole(Vec::new()))
+        })
+    }
+
+    /// Stages rows whose payloads the sender omitted: their keys and delivery histories.
+    ///
+    /// # Errors
+    /// Any error of the store; [`StoreError::Unreadable`] if such a payload is not here.
+    pub fn keep(&self, group: GroupId, omitted: Vec<(Bytes, Bytes)>) -> Result<(), StoreError> {
+        self.change_staged(group, |staged| {
+            let missing = || StoreError::Unreadable("an omitted payload is not here".into());
+            let mut rows = Delta::default();
+            for (key, history) in omitted {
+                staged.confirm(&key);
+                let number = message_in(&key).ok_or_else(missing)?;
+                let (first, entry) = staged.index.chunks.of(number).ok_or_else(missing)?;
+                let (had_row, has_row) = (entry.with_row.has(number - first), !history.is_empty());
+                entry.with_row.put(number - first, has_row);
+                entry.changed |= had_row != has_row;
+                if has_row {
+                    rows.puts.push(Row::from((key, history)));
+                } else if had_row {
+                    rows.deletes.push(key);
+                }
+            }
+            Ok(rows)
+        })
+    }
+}
+
+impl Staged {
+    pub(super) fn new(index: BlobIndex) -> Staged {
+        Staged {
+            first_own_file: index.next_file,
+            index,
+            unconfirmed: BTreeMap::new(),
+        }
+    }
+
+    /// Notes that the sender has the row with this key.
+    pub(super) fn confirm(&mut self, key: &[u8]) {
+        if let Some(number) = message_in(key)
+            && let Some((first, bits)) = self.unconfirmed.range_mut(..=number).next_back()
+        {
+            bits.put(number - first, false);
+        }
+    }
+
+    /// Drops the payloads that the sender did not name. Returns the changes to the chunks' rows.
+    pub(super) fn finish(&mut self) -> Delta {
+        for (first, entry) in self.index.chunks.iter_mut() {
+            for at in self.unconfirmed.remove(&first).unwrap_or_default().iter() {
+                entry.live.put(at, false);
+                entry.changed = true;
+            }
+        }
+        let (deletes, puts) = self.index.chunks.take_changes(self.index.has_points);
+        Delta {
+            clear: false,
+            puts,
+            deletes,
+        }
+    }
+}
+
+impl Numbers {
+    /// This keeps a request at about 1 MiB.
+    const BOUNDS_MAX: usize = 128 << 10;
+
+    /// The set with these bounds, if they are valid.
+    pub(crate) fn from_bounds(bounds: Vec<u64>) -> Option<Numbers> {
+        let has_pairs = bounds.len().is_multiple_of(2) && bounds.len() <= Numbers::BOUNDS_MAX;
+        (has_pairs && bounds.is_sorted_by(|a, b| a < b)).then_some(Numbers { bounds })
+    }
+
+    pub(crate) fn into_bounds(self) -> Vec<u64> {
+        self.bounds
+    }
+
+    /// Whether this is the key of one of its payloads.
+    pub fn has(&self, key: &[u8]) -> bool {
+        message_in(key).is_some_and(|number| self.bounds.partition_point(|b| *b <= number) % 2 == 1)
+    }
+
+    /// Whether a scan that has reached this key is past all of its payloads.
+    pub(crate) fn ends_before(&self, key: &[u8]) -> bool {
+        self.bounds.last().copied() <= message_in(key)
+    }
+
+    /// Adds a number above all others, if there is room.
+    fn push(&mut self, number: u64) {
+        if self.bounds.pop_if(|end| *end == number).is_some() {
+            self.bounds.push(number + 1);
+        } else if self.bounds.len() < Numbers::BOUNDS_MAX {
+            self.bounds.extend([number, number + 1]);
+        }
+    }
+}
