@@ -83,6 +83,16 @@ fn persisted_fragments_are_read_once() {
     assert!(pages > 3, "only {pages} pages of fragments were compared");
 }
 
+#[test]
+fn tiered_streams_live_for_more_than_a_year() {
+    let short = Cut {
+        load_s: Some(15),
+        ..Cut::default()
+    };
+    let reads = successes_within(&short, "year", 3..4, "GetRecords");
+    assert!(reads > 10, "only {reads} reads succeeded");
+}
+
 /// Runs a workload, which must break no rule. Returns how often `operation` succeeded.
 fn successes(workload: &str, seeds: std::ops::Range<u64>, operation: &str) -> usize {
     successes_within(&Cut::default(), workload, seeds, operation)

@@ -222,6 +222,17 @@ mod switch {
     thread_local! {
         static PLANTED: Cell<Option<Bug>> = const { Cell::new(None) };
         static DRAWN: Cell<u64> = const { Cell::new(0) };
+        static TINY_BLOCKS: Cell<bool> = const { Cell::new(false) };
+    }
+
+    /// Makes the shards on this thread seal tiny blocks, so that a short simulation has hundreds.
+    pub fn set_tiny_blocks(are_tiny: bool) {
+        TINY_BLOCKS.set(are_tiny);
+    }
+
+    /// The size of a shard's full block on this thread.
+    pub fn block_bytes(usual: u64) -> u64 {
+        if TINY_BLOCKS.get() { 2 << 10 } else { usual }
     }
 
     /// Plants a bug on this thread, or clears it.
@@ -249,7 +260,7 @@ mod switch {
 }
 
 #[cfg(feature = "planted-bugs")]
-pub use switch::{draw, plant, planted};
+pub use switch::{block_bytes, draw, plant, planted, set_tiny_blocks};
 
 /// Always false without the feature `planted-bugs`.
 #[cfg(not(feature = "planted-bugs"))]
@@ -262,4 +273,10 @@ pub const fn planted(_: Bug) -> bool {
 #[cfg(not(feature = "planted-bugs"))]
 pub const fn draw() -> u64 {
     0
+}
+
+/// Always `usual` without the feature `planted-bugs`.
+#[cfg(not(feature = "planted-bugs"))]
+pub const fn block_bytes(usual: u64) -> u64 {
+    usual
 }

@@ -13,6 +13,7 @@ use crate::history::{Call, Outcome, Recorder};
 use crate::now::now;
 use crate::rng::Rng;
 use crate::services::{Answer, Client, Manner, Request};
+use crate::world::Tiering;
 use crate::world::names::{self, ADMIN_PORT, API_PORT};
 
 use super::attempt::{Written, conclude, exchange};
@@ -27,6 +28,7 @@ pub(super) struct Simulated {
     nodes: Vec<String>,
     rng: Mutex<Rng>,
     recorder: Arc<Recorder>,
+    tiering: Option<Tiering>,
 }
 
 impl Client for Simulated {
@@ -41,16 +43,27 @@ impl Client for Simulated {
     fn gauges(&self, node: u64) -> Answer<'_, Option<BTreeMap<String, f64>>> {
         Box::pin(self.metrics(node))
     }
+
+    fn tiering(&self) -> Option<&Tiering> {
+        self.tiering.as_ref()
+    }
 }
 
 impl Simulated {
     /// The client on this host, who knows so many nodes.
-    pub(super) fn new(host: String, nodes: u64, rng: Rng, recorder: Arc<Recorder>) -> Simulated {
+    pub(super) fn new(
+        host: String,
+        nodes: u64,
+        rng: Rng,
+        recorder: Arc<Recorder>,
+        tiering: Option<Tiering>,
+    ) -> Simulated {
         Simulated {
             host,
             nodes: (1..=nodes).map(names::node).collect(),
             rng: Mutex::new(rng),
             recorder,
+            tiering,
         }
     }
 

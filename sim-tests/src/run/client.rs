@@ -7,7 +7,7 @@ use crate::history::Recorder;
 use crate::rng::Rng;
 use crate::scenario::{self, Scenario};
 use crate::services::{Context, WORKLOADS};
-use crate::world::names;
+use crate::world::{Tiering, names};
 
 /// A host that runs one workload.
 pub(super) struct Host {
@@ -31,14 +31,19 @@ impl Host {
     }
 
     /// The host's software.
-    pub(super) async fn work(self) -> turmoil::Result {
+    pub(super) async fn work(self, tiering: Option<Tiering>) -> turmoil::Result {
         let scenario::Client { number, workload } = self.this;
         let workload = WORKLOADS[workload];
         let rng = Rng::new(self.scenario.seed).child(&format!("client {}", number));
         let host = names::client(number);
         let recorder = self.recorder.clone();
-        let client =
-            Simulated::new(host.clone(), self.scenario.nodes, rng.child("calls"), recorder);
+        let client = Simulated::new(
+            host.clone(),
+            self.scenario.nodes,
+            rng.child("calls"),
+            recorder,
+            tiering,
+        );
         let under_way = &self.recorder.under_way;
         under_way.phase(&host, format!("{} works", workload.name));
         tokio::time::sleep(self.scenario.begin).await;

@@ -9,7 +9,7 @@ use crate::history::{Recorder, Timeline};
 use crate::rng::Rng;
 use crate::scenario::Scenario;
 use crate::stage::{Host, LATENCY_MIN, Stage, Watch};
-use crate::world::names;
+use crate::world::{Tiering, names};
 
 /// 2033, so that no real date is mistaken for it.
 const EPOCH: Duration = Duration::from_secs(2_000_000_000);
@@ -64,9 +64,14 @@ pub(super) fn stage(
         hosts.push(host.clone());
         sim.host(names::node(id), move || host.clone().live());
     }
+    let tiering = cluster.bucket.clone().map(|bucket| Tiering {
+        bucket,
+        hosts: hosts.iter().map(|host| host.dials.clone()).collect(),
+    });
+    raft::planted::set_tiny_blocks(tiering.is_some());
     for this in &scenario.clients {
         let client = client::Host::new(*this, scenario.clone(), recorder.clone());
-        sim.client(names::client(this.number), client.work());
+        sim.client(names::client(this.number), client.work(tiering.clone()));
     }
     Stage {
         sim,

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::faults::FAULTS;
 use crate::rng::Rng;
-use crate::services::WORKLOADS;
+use crate::services::{WORKLOADS, YEAR};
 
 mod case;
 mod cut;
@@ -171,6 +171,9 @@ impl Scenario {
         self.clients
             .iter_mut()
             .for_each(|client| client.workload = workload);
+        if name == YEAR.name {
+            self.fit_to_year();
+        }
         self.deadline = self.end();
         self
     }

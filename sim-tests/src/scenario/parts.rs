@@ -9,14 +9,19 @@ use super::Scenario;
 use crate::faults::FAULTS;
 use crate::faults::ruin::RUIN;
 use crate::faults::upgrade::{Before, UPGRADE};
-use crate::services::{Allowance, Setting, WORKLOADS};
+use crate::services::{Allowance, Setting, WORKLOADS, YEAR};
 use crate::stage::{Cluster, LIVE_SEGMENTS};
-use crate::world::MemoryStore;
+use crate::world::{Bucket, MemoryStore};
 
 impl Scenario {
     /// What the cluster is.
     pub(crate) fn cluster(&self) -> Cluster {
+        let is_tiered = self
+            .clients
+            .iter()
+            .any(|c| WORKLOADS[c.workload].name == YEAR.name);
         Cluster {
+            bucket: is_tiered.then(|| Arc::new(Bucket::new(self.seed))),
             seed: self.seed,
             store: Arc::new(MemoryStore::new(self.seed)),
             nodes: self.nodes,
@@ -65,6 +70,24 @@ impl Scenario {
         let before = self.before_upgrade();
         let before = before.filter(|before| before.nodes.contains(&node));
         before.map_or(Level::LATEST, |before| before.level)
+    }
+
+    /// Keeps one client, and the faults after which the cluster surely reaches the latest level.
+    /// The client's idempotent producer needs level 15 from the start.
+    pub(super) fn fit_to_year(&mut self) {
+        self.clients.truncate(1);
+        let mut faults = self
+            .schedule
+            .iter()
+            .map(|occurrence| FAULTS[occurrence.fault].name);
+        let may_upgrade = !faults.any(|name| ["wipe", "rot", "lost_checkpoint"].contains(&name))
+            && self
+                .before_upgrade()
+                .is_some_and(|before| before.level >= Level::FIFTEEN);
+        self.schedule.retain(|occurrence| {
+            let name = FAULTS[occurrence.fault].name;
+            name != RUIN.name && (name != UPGRADE.name || may_upgrade)
+        });
     }
 
     fn before_upgrade(&self) -> Option<Before> {

@@ -33,6 +33,7 @@ fn workload(bug: Bug) -> Option<&'static str> {
         Bug::LeaseCutShort => Some("applications"),
         Bug::FragmentStoredTwice | Bug::PersistedEarly => Some("cameras"),
         Bug::RepairMisplaced => Some("cameras"),
+        Bug::TieredUnwritten | Bug::LiveObjectDeleted => Some("year"),
         Bug::NoiseUnheard => Some("tenants"),
         Bug::MoveUnclosed => Some("move_tasks"),
         Bug::GrowthUnnoticed => Some("partitions"),

@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use super::Service;
 use crate::history::Outcome;
+use crate::world::Tiering;
 
 /// Makes calls and has them recorded. Simulated hosts do it over the simulated network; whoever
 /// does it otherwise can run the same workloads on a real cluster.
@@ -20,6 +21,11 @@ pub trait Client {
 
     /// The metrics of a node that have no labels, by name; none if it does not answer.
     fn gauges(&self, node: u64) -> Answer<'_, Option<BTreeMap<String, f64>>>;
+
+    /// The clocks, disks and bucket of a simulated cluster with tiered storage.
+    fn tiering(&self) -> Option<&Tiering> {
+        None
+    }
 }
 
 /// One call that a client makes.

@@ -29,6 +29,7 @@ pub mod sqs;
 mod video;
 mod wire;
 mod workload;
+mod year;
 
 pub use client::{Answer, Client, Manner, Request};
 pub use finding::Allowance;
@@ -37,6 +38,7 @@ pub(crate) use finding::ROUNDING;
 pub use wire::Wire;
 pub(crate) use workload::pause;
 pub use workload::{Context, Run, Setting, Workload};
+pub(crate) use year::YEAR;
 
 /// A service, as its clients know it.
 pub struct Service {
@@ -82,6 +84,7 @@ pub const SERVICES: &[Service] = &[
     redrive::ADMIN,
     analytics::ANALYTICS,
     video::VIDEO,
+    year::TIERED,
 ];
 
 /// The workloads of all services, and last the operator, who knows none of them.

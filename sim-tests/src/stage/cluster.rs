@@ -10,7 +10,7 @@ use node_core::admission::Marks;
 use node_core::config::{
     Config, HttpOptions, Limits, Partitions, PeerSecurity, REPLACE_AFTER, Saturation,
 };
-use node_s3::{S3Config, Store, StoreConfig};
+use node_s3::{FolderConfig, S3Config, Store, StoreConfig, TierConfig};
 use node_sns::config::{Signatures, SnsConfig};
 use raft::group::Timing;
 use raft::groups::ScrubOptions;
@@ -19,6 +19,7 @@ use raft::store::BlobOptions;
 use raft::types::NodeId;
 use raft::wal::WalOptions;
 
+use crate::world::Bucket;
 use crate::world::names::{self, ADMIN_PORT, API_PORT, PEER_PORT};
 
 /// What does not change while a run lasts.
@@ -50,6 +51,8 @@ pub struct Cluster {
     pub encryption: bool,
     /// The object store.
     pub store: Arc<dyn Store>,
+    /// The bucket of tiered storage, if the run has one.
+    pub bucket: Option<Arc<Bucket>>,
 }
 
 /// Segments of the log that may be in use.
@@ -99,6 +102,7 @@ impl Cluster {
             sns,
             s3: S3Config {
                 store: StoreConfig::Custom(self.store.clone()),
+                tier: self.bucket.clone().map(tier),
                 ..S3Config::default()
             },
             scaling: ServicesConfig::default().scaling.or_processes(),
@@ -157,5 +161,20 @@ impl Cluster {
             http: HttpOptions::default(),
             peer_security: PeerSecurity::default(),
         }
+    }
+}
+
+/// An object has about three tiny blocks, and the cache holds two objects.
+fn tier(bucket: Arc<Bucket>) -> TierConfig {
+    TierConfig {
+        folder: FolderConfig {
+            store: StoreConfig::Custom(bucket),
+            bucket: "tier".to_owned(),
+            prefix: String::new(),
+        },
+        local_retention: Duration::from_secs(24 * 60 * 60),
+        object_bytes: 6 << 10,
+        cache_bytes: 2 << 20,
+        delete_after: Duration::from_secs(2),
     }
 }

@@ -89,6 +89,9 @@ impl Host {
             tokio::time::sleep(Duration::from_millis(10)).await;
         }
         self.suffer(&who);
+        if self.cluster.bucket.is_some() {
+            tokio::spawn(self.clone().measure_payloads());
+        }
         let life = self.lives.fetch_add(1, Ordering::Relaxed) + 1;
         let seed = Rng::new(self.cluster.seed)
             .child(&format!("{who} life {life}"))
@@ -107,6 +110,17 @@ impl Host {
         }
         self.ended.store(true, Ordering::Relaxed);
         Ok(())
+    }
+
+    /// A damaged disk counts as empty, because its node may never run again.
+    async fn measure_payloads(self: Arc<Host>) {
+        while !self.is_spoilt.load(Ordering::Relaxed) {
+            let directories = ["letters", "segments"].map(|name| Path::new(DATA).join(name));
+            let bytes = directories.iter().map(|path| world::bytes_below(path)).sum();
+            self.dials.payload_bytes.store(bytes, Ordering::Relaxed);
+            tokio::time::sleep(Duration::from_secs(2)).await;
+        }
+        self.dials.payload_bytes.store(0, Ordering::Relaxed);
     }
 
     /// Every start rotates between two master keys, unless the disk is too full for that.

@@ -32,6 +32,10 @@ impl fmt::Display for Ending {
 #[derive(Debug, Default)]
 pub struct Dials {
     clock_offset_ms: AtomicI64,
+    /// How far all clocks were set forward together.
+    pub(super) clock_steps_ms: AtomicU64,
+    /// The size of the host's payload files. Measured only in runs with tiered storage.
+    pub(crate) payload_bytes: AtomicU64,
     disk_delay_ms: AtomicU64,
     disk_is_full: AtomicBool,
     disk_is_nearly_full: AtomicBool,
@@ -47,6 +51,12 @@ pub struct Dials {
 }
 
 impl Dials {
+    /// What the host's clock would show without a fault.
+    pub(super) fn correct_time(&self) -> Duration {
+        let steps = Duration::from_millis(self.clock_steps_ms.load(Ordering::Relaxed));
+        turmoil::since_epoch().unwrap_or_default() + steps
+    }
+
     /// How far the host's clock is off.
     pub(crate) fn clock_offset_ms(&self) -> i64 {
         self.clock_offset_ms.load(Ordering::Relaxed)

@@ -12,6 +12,7 @@ use raft::types::Millis;
 use tokio::time::Instant;
 
 mod bit_rot;
+mod bucket;
 mod checkpoints;
 mod dials;
 mod disk;
@@ -22,9 +23,11 @@ mod pages;
 mod readers;
 mod signatures;
 mod store;
+mod tiering;
 mod workers;
 
 pub(crate) use bit_rot::without_bit_rot;
+pub(crate) use bucket::Bucket;
 pub(crate) use checkpoints::{lose_checkpoint, spoil_checkpoint};
 pub(crate) use dials::{Dials, Ending};
 pub(crate) use disk::{damage, wipe};
@@ -36,6 +39,7 @@ pub(crate) use net::SimNet;
 use readers::TaskReaders;
 pub(crate) use signatures::Checksums;
 pub(crate) use store::MemoryStore;
+pub(crate) use tiering::{Tiering, bytes_below};
 use workers::TaskWorkers;
 
 /// The world of one life of a host. `seed` is this life's; the dials are the host's.
@@ -60,7 +64,7 @@ struct SimClock(Arc<Dials>);
 
 impl Clock for SimClock {
     fn now(&self) -> Millis {
-        let now = turmoil::since_epoch().unwrap_or_default();
+        let now = self.0.correct_time();
         let now = u64::try_from(now.as_millis()).unwrap_or(u64::MAX);
         Millis(now.saturating_add_signed(self.0.clock_offset_ms()))
     }

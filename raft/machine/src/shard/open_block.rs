@@ -5,6 +5,7 @@
 
 use bytes::{Bytes, BytesMut};
 use raft_types::Millis;
+use raft_types::planted::block_bytes;
 
 use super::records::{self, Damaged, Reader, Summary};
 use crate::base::origin::{LogEntry, Origins};
@@ -235,7 +236,7 @@ impl Page {
 }
 
 fn is_full(summary: &Summary) -> bool {
-    summary.count >= BLOCK_RECORDS || records::encoded_bytes(summary) >= BLOCK_BYTES
+    summary.count >= BLOCK_RECORDS || records::encoded_bytes(summary) >= block_bytes(BLOCK_BYTES)
 }
 
 fn key(number: usize) -> Bytes {
