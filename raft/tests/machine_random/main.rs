@@ -14,6 +14,7 @@ mod rules;
 mod shard_history;
 mod shard_model;
 mod tenants;
+mod tier;
 mod topic_history;
 
 /// Histories of each kind that are tried.

@@ -32,6 +32,7 @@ mod rounds;
 mod segments;
 mod series;
 mod threads;
+mod tier;
 mod versions;
 mod video;
 

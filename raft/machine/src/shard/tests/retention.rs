@@ -137,6 +137,7 @@ fn an_idle_shard_can_be_parked_until_a_block_is_too_old() {
         bytes: shard.message_bytes(),
         oldest_sent_ms: 20,
         newest_sent_ms: 30,
+        untiered_ms: 20,
         retention_ms: 100_000,
         ..ParkedMessages::default()
     };

@@ -1,0 +1,99 @@
+//! The memory of a full shard's year in a bucket: 33 TB, in objects of 64 MiB.
+
+use raft::command::shard::{Configure, PutRecords, RecordEntry, ShardCommand, ShardOp};
+use raft::command::{Batch, set_level};
+use raft::feature_level::Level;
+use raft::machine::tier::Policy;
+use raft::machine::{FromFiles, Skip};
+use raft::types::Millis;
+
+use super::*;
+
+const CHILD_DIRECTORY: &str = "MILLRACE_TEST_STORE_TIER";
+const OBJECT_MS: u64 = 64_000;
+const YEAR_OBJECTS: u64 = 365 * 86_400_000 / OBJECT_MS;
+
+/// The test binary starts itself, so that the peak is the load's.
+#[test]
+fn a_year_of_objects_loads_in_under_100_mib() {
+    let objects = std::env::var("MILLRACE_TEST_FULL").map_or(YEAR_OBJECTS / 16, |_| YEAR_OBJECTS);
+    if let Ok(directory) = std::env::var(CHILD_DIRECTORY) {
+        let store = store_in(Path::new(&directory));
+        let load = |group| store.load_machine(GroupId(group), MachineKind::Shard).unwrap();
+        // A small shard pays the fixed costs.
+        load(1);
+        let before = peak_kib();
+        let (_, shard) = load(2).unwrap();
+        let mib = (peak_kib() - before) * YEAR_OBJECTS / objects / 1024;
+        let kept_mib = (shard.memory_bytes() * YEAR_OBJECTS / objects) >> 20;
+        println!("a year, from {objects} objects: {mib} MiB to load, {kept_mib} MiB to keep");
+        assert_eq!(
+            (shard.objects().unwrap().len() as u64, shard.stored_bytes()),
+            (objects, 0)
+        );
+        return assert!(mib < 100);
+    }
+    let dir = tempfile::tempdir().unwrap();
+    for (group, objects) in [(1, 100), (2, objects)] {
+        let whole = Delta::whole(shard_with(objects).rows());
+        store_in(dir.path())
+            .write(GroupId(group), Bytes::new(), whole)
+            .unwrap();
+    }
+    let child = Command::new(std::env::current_exe().unwrap())
+        .args(["tier::a_year_of_objects", "--nocapture"])
+        .env(CHILD_DIRECTORY, dir.path())
+        .output()
+        .unwrap();
+    let output = String::from_utf8_lossy(&child.stdout);
+    println!("{output}");
+    assert!(output.contains("1 passed"), "{child:?}");
+}
+
+/// An object's size does not affect its memory. So each has one record, sealed by a recovery.
+fn shard_with(objects: u64) -> Machine {
+    let mut shard = Machine::new(MachineKind::Shard);
+    let apply = |shard: &mut Machine, after_ms: u64, command| {
+        let now_ms = shard.now().0 + after_ms;
+        shard.apply(&Batch {
+            now_ms,
+            commands: vec![command],
+            ..Batch::default()
+        });
+    };
+    let settings = Configure {
+        version: 1,
+        retention_ms: YEAR_OBJECTS * OBJECT_MS,
+        ..Configure::default()
+    };
+    apply(&mut shard, 1_800_000_000_000, set_level(Level::LATEST));
+    apply(&mut shard, 0, ShardCommand::own(ShardOp::Configure(settings)));
+    let put = ShardCommand::own(ShardOp::Put(PutRecords {
+        entries: vec![RecordEntry::default()],
+    }));
+    let policy = Policy {
+        local: Millis(0),
+        wait: Millis(0),
+        object_bytes: 1,
+    };
+    for nonce in 0..objects {
+        apply(&mut shard, OBJECT_MS, put.clone());
+        shard.skip_numbers(Skip::between((Level::LATEST, 0), (Level::LATEST, 1)).unwrap());
+        let mut upload = shard.due_upload(&policy, shard.now(), nonce, None).unwrap();
+        let blocks = upload.next_blocks().unwrap();
+        upload.encode(blocks.read().unwrap());
+        apply(&mut shard, 0, upload.finish().1);
+    }
+    shard
+}
+
+fn store_in(path: &Path) -> BlobStore {
+    let (rows, disk) = (Arc::new(open(&path.join("rows"))), Env::real().unwrap().disk);
+    BlobStore::open(rows, disk, &path.join("blocks"), BlobOptions::default()).unwrap()
+}
+
+fn peak_kib() -> u64 {
+    let status = std::fs::read_to_string("/proc/self/status").unwrap();
+    let (_, rest) = status.split_once("VmHWM:").unwrap();
+    rest.split_whitespace().next().unwrap().parse().unwrap()
+}
