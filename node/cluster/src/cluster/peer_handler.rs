@@ -83,7 +83,10 @@ impl PeerService for PeerHandler {
     }
 
     fn node_state(&self) -> pb::NodeStateReply {
+        let free = self.groups.shortages().free(self.groups.me());
         let mut state = pb::NodeStateReply {
+            room_bytes: Some(free.bytes),
+            video_room_bytes: Some(free.video_bytes),
             clock_ms: self.clock.own().0,
             time_ms: self.clock.stamp().map(|time| time.0),
             ..pb::NodeStateReply::default()

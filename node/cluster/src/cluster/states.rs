@@ -1,4 +1,4 @@
-//! Polls the other nodes for their clocks and for whether they are full.
+//! Polls the other nodes for their clocks and for their free space.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use futures::future::FutureExt;
 use node_core::clock::{AgreedClock, Report};
-use raft::group::Shortage;
+use raft::group::{FreeSpace, Shortage};
 use raft::groups::Groups;
 use raft::peers::pb::frame::Body;
 use raft::peers::{CallError, Peers, pb};
@@ -52,6 +52,9 @@ pub async fn keep(
                     clock.heard(node, at, state.as_ref().map(|state| Millis(state.clock_ms)));
                     if let Some(time) = state.as_ref().and_then(|state| state.time_ms) {
                         clock.learn(at, Millis(time));
+                    }
+                    if let Some(free) = state.as_ref().and_then(free_space) {
+                        groups.shortages().report_free(node, free);
                     }
                     groups.shortages().report(node, state.and_then(shortage));
                     decide(&clock, &groups);
@@ -107,6 +110,13 @@ async fn ask(peers: Arc<Peers>, node: NodeId) -> Answer {
             (node, asked, answer)
         }
     }
+}
+
+fn free_space(state: &pb::NodeStateReply) -> Option<FreeSpace> {
+    Some(FreeSpace {
+        bytes: state.room_bytes?,
+        video_bytes: state.video_room_bytes?,
+    })
 }
 
 /// A node of an earlier version has only one watermark, and does not report its free bytes.

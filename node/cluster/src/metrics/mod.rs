@@ -106,6 +106,8 @@ node_core::declare_metrics! {
         "Replicas on this node whose state differs from their leader's.";
     SNAPSHOT_SENT: Counter Bytes [] "millrace_snapshot_sent_bytes_total"
         "Bytes of snapshots sent to other nodes. --snapshot-bytes-per-second limits the rate.";
+    SNAPSHOT_NO_ROOM: Gauge Bytes [] "millrace_snapshot_without_room_bytes"
+        "Bytes that replicas on this node lack and that its disk has no room for. They stay behind until it has.";
     SNAPSHOTS_INSTALLED: Counter One [] "millrace_snapshots_installed_total"
         "Snapshots installed on this node because a replica was too far behind or had lost its state.";
 

@@ -11,13 +11,13 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 use raft::env::{Env, Space};
-use raft::group::Shortage;
+use raft::group::{FreeSpace, Shortage};
 use raft::groups::{Groups, Updates};
 use raft::types::GroupId;
 use raft::wal::LogSpace;
 use tokio_util::sync::CancellationToken;
 
-use super::marks::{self, Gauge, Marks};
+use super::marks::{self, Bounds, Gauge, Marks};
 use super::video::{VideoShare, VideoUsage};
 use super::{Admission, Full, largest};
 
@@ -97,6 +97,7 @@ pub async fn watch(
             // The log's contents may have to be written once more before they can be purged.
             let log = groups.wal().used_bytes();
             groups.press(used.saturating_add(log) >= bounds.low);
+            report_free(&groups, space, bounds, watched.video());
         }
         if looks.is_multiple_of(MEMORY_LOOKS) {
             video.measure(&groups).await;
@@ -119,6 +120,22 @@ pub async fn watch(
         looks = looks.wrapping_add(1);
     }
     Ok(())
+}
+
+/// Records what the disk can still take.
+fn report_free(groups: &Groups, space: Space, bounds: Bounds, video: VideoUsage) {
+    let used = space.total_bytes.saturating_sub(space.free_bytes);
+    let free = FreeSpace {
+        bytes: bounds.low.saturating_sub(used),
+        video_bytes: match video.is_throttled {
+            true => 0,
+            false => video.limit_bytes.unwrap_or(u64::MAX).saturating_sub(video.bytes),
+        },
+    };
+    groups.shortages().report_free(groups.me(), free);
+    // A full node may need a snapshot to shrink a replica.
+    let room = bounds.hard.saturating_sub(used).max(space.free_bytes / 2);
+    groups.shortages().set_snapshot_room(room);
 }
 
 /// Records how short of space this node is. `is_stale` forces a new list of its largest resources.

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use prost::Message;
-use raft::command::catalog::{CatalogCommand, CatalogOp};
+use raft::command::catalog::{CatalogCommand, CatalogOp, ResourceType};
 use raft::group::{Group, ProposeError};
 use raft::types::NodeId;
 
@@ -33,7 +33,9 @@ pub async fn name(catalog: &Group, command: Bytes) -> Result<Bytes, ProposeError
         // answered.
         catalog.read_index().await?;
     }
-    set(&mut op, &living(catalog));
+    let is_video = matches!(&op, CatalogOp::CreateResource(create)
+        if create.key.as_ref().is_some_and(|key| key.resource_type() == ResourceType::VideoStream));
+    set(&mut op, &living(catalog, is_video));
     Ok(CatalogCommand::new(invocation, op).encode_to_vec().into())
 }
 
@@ -65,10 +67,11 @@ struct LiveNodes {
     drains: bool,
     ago: Duration,
     node: NodeId,
+    has_room: bool,
 }
 
 /// This node, and those that answered it within [`THERE`], the best first.
-fn living(catalog: &Group) -> Vec<LiveNodes> {
+fn living(catalog: &Group, is_video: bool) -> Vec<LiveNodes> {
     let heard = catalog.heard().into_iter();
     let there = heard.filter_map(|(node, ago)| Some((node, ago.filter(|ago| *ago < THERE)?)));
     let there = there.chain([(catalog.me(), Duration::ZERO)]);
@@ -79,6 +82,7 @@ fn living(catalog: &Group) -> Vec<LiveNodes> {
             drains: drains(*node),
             ago: *ago,
             node: *node,
+            has_room: catalog.free_space_on(*node).bytes_for(is_video) > 0,
         });
         living.collect()
     });
@@ -88,11 +92,12 @@ fn living(catalog: &Group) -> Vec<LiveNodes> {
 
 /// The responsive nodes that are not draining, or else the best `replicas` nodes. A node that
 /// missed a few heartbeats may be dead, and two such nodes would leave a new group without a
-/// majority.
+/// majority. Nodes without room are left out if enough others remain.
 fn chosen(living: &[LiveNodes], replicas: u32) -> Vec<u64> {
     let answer = living.iter().filter(|l| !l.drains && l.ago < ANSWERS).count();
-    let mut chosen: Vec<u64> = living.iter().map(|living| living.node.0).collect();
-    chosen.truncate(answer.max(replicas as usize));
+    let best = living.iter().take(answer.max(replicas as usize));
+    let needs_all = best.clone().filter(|l| l.has_room).count() < replicas.max(1) as usize;
+    let mut chosen: Vec<u64> = best.filter(|l| l.has_room || needs_all).map(|l| l.node.0).collect();
     chosen.sort_unstable();
     chosen
 }
@@ -108,6 +113,7 @@ mod tests {
             drains,
             ago: Duration::from_millis(milliseconds),
             node: NodeId(node),
+            has_room: true,
         }
     }
 
@@ -115,6 +121,14 @@ mod tests {
         let invocation = Bytes::from_static(b"0123456789abcdef");
         let op = Some(op);
         CatalogCommand { invocation, op }.encode_to_vec().into()
+    }
+
+    #[test]
+    fn a_node_without_room_is_taken_only_where_others_do_not_suffice() {
+        let mut living = [1, 2, 3, 4].map(|node| there(false, 0, node));
+        living[1].has_room = false;
+        assert_eq!(chosen(&living, 3), [1, 3, 4]);
+        assert_eq!(chosen(&living, 4), [1, 2, 3, 4]);
     }
 
     #[test]

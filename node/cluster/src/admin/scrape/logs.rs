@@ -11,7 +11,7 @@ use crate::metrics::{
     BATCHES, BATCHES_IN_FLIGHT, CALLS_FORGOTTEN, CALLS_REMEMBERED, CHECKPOINT, CHECKPOINTS_FAILED,
     CHECKPOINTS_PUT_ASIDE, CHECKPOINTS_WAITING, COMMANDS, COMMANDS_REJECTED, FOLLOWERS_REVERTED,
     PAYLOADS_REPAIRED, PAYLOADS_UNREPAIRED, REPLICAS_DIVERGED, SCRUB_PASSES, SCRUBBED,
-    SNAPSHOT_SENT, SNAPSHOTS_INSTALLED, WAL_BATCH_BYTES, WAL_BATCH_RECORDS, WAL_BUDGET, WAL_NEEDED,
+    SNAPSHOT_NO_ROOM, SNAPSHOT_SENT, SNAPSHOTS_INSTALLED, WAL_BATCH_BYTES, WAL_BATCH_RECORDS, WAL_BUDGET, WAL_NEEDED,
     WAL_QUEUED, WAL_SEGMENTS, WAL_SPACE, WAL_SYNC,
 };
 
@@ -34,6 +34,7 @@ pub(super) fn collect(groups: &Groups, page: &mut Page) {
     page.counter(&SCRUB_PASSES, [], repairs.scrub_passes);
     page.gauge(&REPLICAS_DIVERGED, [], diverged(groups));
     page.counter(&SNAPSHOT_SENT, [], groups.snapshot_bytes_sent());
+    page.gauge(&SNAPSHOT_NO_ROOM, [], groups.snapshot_bytes_without_room());
     proposals(&groups.proposals(), page);
     remembered(&groups.remembered(), page);
     page.counter(&FOLLOWERS_REVERTED, [], groups.followers_reverted());

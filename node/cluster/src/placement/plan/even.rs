@@ -41,7 +41,8 @@ impl State<'_> {
                 while let Some(rank) = self.most_evening(ranked, gap) {
                     let group = ranked
                         .remove(&rank)
-                        .filter(|group| !changes.contains_key(&group.id));
+                        .filter(|group| !changes.contains_key(&group.id))
+                        .filter(|group| self.may_balance(group, from, to));
                     if let Some(group) = group {
                         return Some((group, with(group, replaced(&group.replicas, from, to))));
                     }

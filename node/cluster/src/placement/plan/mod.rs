@@ -5,8 +5,9 @@
 //! 1. Replicas leave draining and dead nodes.
 //! 2. Groups reach their replication factor.
 //! 3. A group's replicas are in different zones.
-//! 4. Nodes hold equal shares of replicas, by weight.
-//! 5. Nodes lead equal numbers of groups.
+//! 4. Large replicas leave nodes that have no free space (`space.rs`).
+//! 5. Nodes hold equal shares of replicas, by weight.
+//! 6. Nodes lead equal numbers of groups.
 //!
 //! Each change is a strict improvement by this measure, so the plan converges.
 //!
@@ -17,12 +18,14 @@
 use std::collections::BTreeMap;
 
 use even::Movable;
+use raft::group::FreeSpace;
 use room::Room;
 use state::State;
 
 mod even;
 mod repair;
 mod room;
+mod space;
 mod state;
 
 pub(crate) use room::Bounds;
@@ -38,6 +41,8 @@ pub(crate) struct Node {
     pub is_open: bool,
     /// Whether it is reachable, and so can take more replicas.
     pub is_there: bool,
+    /// What its disk can still take.
+    pub free: FreeSpace,
 }
 
 /// A group and its placement.
@@ -55,6 +60,8 @@ pub(crate) struct Placed {
     pub is_stuck: bool,
     /// Whether a leader has reported it recently. It cannot move without a leader.
     pub is_led: bool,
+    /// Whether it counts towards video's share of a disk.
+    pub is_video: bool,
     /// The size of its state, if known. Nodes are not balanced while any size is unknown.
     pub bytes: Option<u64>,
 }
@@ -93,6 +100,9 @@ pub(crate) fn plan(
     // Balance only a healthy cluster. Otherwise the last remaining node would fill up.
     let is_at_rest = changes.is_empty() && !groups.iter().any(Placed::is_moving);
     let are_known = groups.iter().all(|group| group.bytes.is_some());
+    if is_at_rest && let Some(changed) = state.relieve(groups) {
+        return vec![changed];
+    }
     if is_at_rest && are_known {
         let mut movable = Movable::default();
         while let Some((group, changed)) = state.even(groups, &mut movable, &changes)

@@ -19,7 +19,7 @@ impl State<'_> {
                 .or_else(|| self.led_by_another(group, *leader?));
         }
         if group.replicas.len() < wanted
-            && let Some(new) = self.best(&group.replicas)
+            && let Some(new) = self.best(group, &group.replicas)
         {
             return Some(with(group, [group.replicas.as_slice(), &[new]].concat()));
         }
@@ -34,7 +34,7 @@ impl State<'_> {
     fn moved_off(&self, group: &Placed) -> Option<Placed> {
         let leaving = *group.replicas.iter().find(|node| !self.is_open(**node))?;
         let rest = without(&group.replicas, leaving);
-        let new = self.best(&rest)?;
+        let new = self.best(group, &rest)?;
         Some(with(group, replaced(&group.replicas, leaving, new)))
     }
 
@@ -53,7 +53,7 @@ impl State<'_> {
             crowded.filter(|node| self.neighbours(&without(&group.replicas, **node), **node) > 0);
         let from = *crowded.next()?;
         let rest = without(&group.replicas, from);
-        let new = self.best(&rest)?;
+        let new = self.best(group, &rest).filter(|new| self.may_balance(group, from, *new))?;
         let is_better = self.neighbours(&rest, new) < self.neighbours(&rest, from);
         is_better.then(|| with(group, replaced(&group.replicas, from, new)))
     }

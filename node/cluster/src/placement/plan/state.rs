@@ -17,6 +17,8 @@ pub(super) struct State<'a> {
     /// Each node's load.
     pub(super) weights: BTreeMap<u64, f64>,
     pub(super) leads: BTreeMap<u64, usize>,
+    /// The bytes that running and planned moves add to each node.
+    pub(super) incoming: BTreeMap<u64, u64>,
     /// How much two nodes may differ.
     pub(super) slack: f64,
 }
@@ -27,10 +29,13 @@ impl<'a> State<'a> {
             nodes: nodes.iter().map(|node| (node.id, node)).collect(),
             weights: nodes.iter().map(|node| (node.id, 0.0)).collect(),
             leads: nodes.iter().map(|node| (node.id, 0)).collect(),
+            incoming: BTreeMap::new(),
             slack: EVEN + EVEN_BYTES * mean_bytes(nodes, groups),
         };
         for group in groups {
             state.count(group, 1);
+            // A move lists its new replica last.
+            state.reserve(group, group.replicas.last().filter(|_| group.is_moving()));
         }
         state
     }
@@ -48,14 +53,16 @@ impl<'a> State<'a> {
     pub(super) fn replace(&mut self, group: &Placed, changed: &Placed) {
         self.count(group, -1);
         self.count(changed, 1);
+        self.reserve(group, changed.replicas.iter().find(|node| !group.replicas.contains(node)));
     }
 
     pub(super) fn is_open(&self, node: u64) -> bool {
         self.nodes.get(&node).is_some_and(|node| node.is_open)
     }
 
-    /// Picks the best open node for a replica in addition to `beside`.
-    pub(super) fn best(&self, beside: &[u64]) -> Option<u64> {
+    /// Picks the best open node for a replica in addition to `beside`. One without space is the
+    /// last resort: the replica then waits there for room.
+    pub(super) fn best(&self, group: &Placed, beside: &[u64]) -> Option<u64> {
         let free = self
             .nodes
             .values()
@@ -63,8 +70,8 @@ impl<'a> State<'a> {
         let best = free.min_by(|a, b| {
             let key = |node: &Node| (self.neighbours(beside, node.id), self.weights[&node.id]);
             let ((zone_a, weight_a), (zone_b, weight_b)) = (key(a), key(b));
-            zone_a
-                .cmp(&zone_b)
+            (!self.fits(group, a.id, 1), zone_a)
+                .cmp(&(!self.fits(group, b.id, 1), zone_b))
                 .then(weight_a.total_cmp(&weight_b))
                 .then(a.id.cmp(&b.id))
         });

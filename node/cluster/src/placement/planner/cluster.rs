@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use node_core::routing::catalog::CatalogView;
 use node_core::routing::catalog::pages::each_group;
-use raft::command::catalog::{GroupRecord, NodeRecord};
+use raft::command::catalog::{GroupRecord, NodeRecord, ResourceType};
 use raft::types::NodeId;
 
 use crate::placement::plan::{self, Bounds, Node, Placed};
@@ -108,6 +108,7 @@ pub(crate) fn nodes(
             zone: node.zone.clone(),
             is_open: !c.drains(node.node_id) && !is_dead(NodeId(node.node_id)),
             is_there: is_there(NodeId(node.node_id)),
+            free: catalog.group().free_space_on(NodeId(node.node_id)),
         };
         c.nodes().map(node).collect()
     })
@@ -127,6 +128,7 @@ fn placed(group: &GroupRecord) -> Placed {
         is_settled: group.is_settled(),
         is_stuck: false,
         is_led: true,
+        is_video: group.resource.as_ref().is_some_and(|key| key.resource_type() == ResourceType::VideoStream),
         bytes: None,
     }
 }

@@ -63,6 +63,7 @@ mod tests {
             zone: String::new(),
             is_open: true,
             is_there,
+            free: raft::group::FreeSpace::UNKNOWN,
         };
         Inputs {
             nodes: vec![node],

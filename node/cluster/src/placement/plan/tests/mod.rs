@@ -3,6 +3,7 @@ use super::*;
 
 mod bytes;
 mod replaced;
+mod space;
 
 const FOUR: Bounds = Bounds::count(4);
 
@@ -16,6 +17,7 @@ fn nodes(text: &str) -> Vec<Node> {
             zone: rest.trim_end_matches('!').to_owned(),
             is_open: !rest.ends_with('!'),
             is_there: true,
+            free: FreeSpace::UNKNOWN,
         }
     };
     text.split_whitespace().map(node).collect()
@@ -29,6 +31,7 @@ fn group(id: u64, replicas: &[u64]) -> Placed {
         is_settled: true,
         is_stuck: false,
         is_led: true,
+        is_video: false,
         bytes: Some(0),
     }
 }
@@ -220,6 +223,7 @@ fn any_cluster_comes_to_rest_and_is_even_then() {
                 zone: ["", "a", "b", "c"][below(4) as usize].to_owned(),
                 is_open: id <= 3 || below(4) > 0,
                 is_there: true,
+                free: FreeSpace::UNKNOWN,
             })
             .collect();
         let mut groups: Vec<Placed> = (1..=below(30))
