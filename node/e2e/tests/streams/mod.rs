@@ -1,5 +1,6 @@
 //! Kinesis streams: the largest record, shards that split and merge by themselves, and retention.
 
+mod catch_up;
 mod large;
 mod on_demand;
 mod resharding;

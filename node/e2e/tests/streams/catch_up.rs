@@ -1,0 +1,75 @@
+//! A follower that has missed a part of a shard receives little more than that part.
+
+use std::time::{Duration, Instant};
+
+use harness::streams::{STREAM, create_stream};
+use harness::{Cluster, Load, poll, raw};
+use serde_json::json;
+
+const MIB: u64 = 1 << 20;
+const LIMIT: Duration = Duration::from_secs(120);
+
+#[test]
+fn a_follower_receives_only_what_it_missed() {
+    Load::Busy.reserve();
+    let is_full = std::env::var_os("MILLRACE_TEST_FULL").is_some();
+    let (all_mib, missed_mib, checkpoints) = match is_full {
+        true => (2_048, 200, "--checkpoint-bytes=268435456"),
+        false => (24, 8, "--checkpoint-bytes=524288"),
+    };
+    let mut cluster = Cluster::start_with(3, &["--unlimited-shards", checkpoints]);
+    cluster.await_level(0);
+    create_stream(cluster.addresses()[0], 1);
+    put(&cluster, all_mib - missed_mib);
+    cluster.await_caught_up();
+    let last = cluster.replica(2, STREAM).unwrap()["last"].as_u64().unwrap();
+    if !is_full {
+        // The small case has no slack for what is only in the follower's log.
+        cluster.await_checkpoint(2, STREAM, last - 1);
+    }
+    cluster.kill(2);
+    put(&cluster, missed_mib);
+    (0..2).for_each(|node| cluster.await_purge(node, STREAM, last + 2));
+
+    let sent = |cluster: &Cluster| [0, 1].map(|node| sent_bytes(cluster, node));
+    let (before, begun) = (sent(&cluster), Instant::now());
+    cluster.restart(&[2]);
+    cluster.await_purge(2, STREAM, last + 2);
+    cluster.await_caught_up();
+    let after = sent(&cluster);
+    let [first, second] = [0, 1].map(|node| after[node] - before[node]);
+    println!(
+        "missed {missed_mib} of {all_mib} MiB; received {} + {} KiB in {:.1?}",
+        first >> 10,
+        second >> 10,
+        begun.elapsed()
+    );
+    assert!((missed_mib * MIB * 9 / 10..missed_mib * MIB * 3 / 2).contains(&(first + second)));
+    cluster.kill(2);
+    cluster.restart(&[2]);
+    cluster.await_caught_up();
+    cluster.operate(0, &["verify"]).unwrap();
+}
+
+/// Writes through the first node, which may have to wait for a new leader.
+fn put(cluster: &Cluster, mib: u64) {
+    let record = json!({"PartitionKey": "k", "Data": "YWJj".repeat((16 << 10) / 3)});
+    let body = json!({"StreamName": STREAM, "Records": vec![record; 64]}).to_string();
+    let headers = [
+        ("content-type", "application/x-amz-json-1.1"),
+        ("x-amz-target", "Kinesis_20131202.PutRecords"),
+    ];
+    for _ in 0..mib {
+        let stored = poll::until(LIMIT, "records to be stored", || {
+            let answer = raw(cluster.addresses()[0], "POST", "/", &headers, body.as_bytes()).ok()?;
+            (answer.status == 200 && !answer.body.contains("ErrorCode")).then_some(())
+        });
+        stored.unwrap();
+    }
+}
+
+fn sent_bytes(cluster: &Cluster, node: usize) -> u64 {
+    let (_, page) = cluster.admin_says(node, "/metrics");
+    let value = page.lines().find_map(|line| line.strip_prefix("millrace_snapshot_sent_bytes_total "));
+    value.unwrap().parse().unwrap()
+}
