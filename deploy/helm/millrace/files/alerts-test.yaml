@@ -479,6 +479,21 @@ tests:
           - labels: ALERTS{alertname="MillracePayloadsRepaired", alertstate="firing", instance="one", severity="warning"}
             value: 1
 
+  - name: a replica that has no room to catch up
+    interval: 1m
+    input_series:
+      - series: millrace_snapshot_without_room_bytes{instance="one"}
+        values: 0x5 900000000x10
+    promql_expr_test:
+      - expr: ALERTS{alertname="MillraceNoRoomToCatchUp", alertstate="firing"}
+        eval_time: 8m
+        exp_samples: []
+      - expr: ALERTS{alertname="MillraceNoRoomToCatchUp", alertstate="firing"}
+        eval_time: 14m
+        exp_samples:
+          - labels: ALERTS{alertname="MillraceNoRoomToCatchUp", alertstate="firing", instance="one", severity="warning"}
+            value: 1
+
   - name: a replica whose state is another one
     interval: 1m
     input_series:

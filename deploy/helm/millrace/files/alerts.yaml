@@ -423,6 +423,16 @@ groups:
           description: Reads that need them fail on this node. Other reads and all writes continue.
           runbook: The node's log names the group and the reason (search for "cannot repair"). Bring back the group's other nodes, or free disk space. The node retries every 5 seconds.
 
+      - alert: MillraceNoRoomToCatchUp
+        expr: millrace_snapshot_without_room_bytes > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Replicas on {{ $labels.instance }} cannot catch up, because its disk has no room"
+          description: Their groups have one current copy fewer. The metric gives the bytes that these replicas lack.
+          runbook: The node's log names the groups (search for "cannot catch up"). Enlarge the disk, or shorten a retention. The node then continues automatically. See deploy/storage.md.
+
       - alert: MillraceReplicasDiverge
         expr: millrace_replicas_diverged > 0
         labels:

@@ -97,7 +97,10 @@ fn chosen(living: &[LiveNodes], replicas: u32) -> Vec<u64> {
     let answer = living.iter().filter(|l| !l.drains && l.ago < ANSWERS).count();
     let best = living.iter().take(answer.max(replicas as usize));
     let needs_all = best.clone().filter(|l| l.has_room).count() < replicas.max(1) as usize;
-    let mut chosen: Vec<u64> = best.filter(|l| l.has_room || needs_all).map(|l| l.node.0).collect();
+    let mut chosen: Vec<u64> = best
+        .filter(|l| l.has_room || needs_all)
+        .map(|l| l.node.0)
+        .collect();
     chosen.sort_unstable();
     chosen
 }

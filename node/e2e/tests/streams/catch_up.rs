@@ -61,7 +61,8 @@ fn put(cluster: &Cluster, mib: u64) {
     ];
     for _ in 0..mib {
         let stored = poll::until(LIMIT, "records to be stored", || {
-            let answer = raw(cluster.addresses()[0], "POST", "/", &headers, body.as_bytes()).ok()?;
+            let answer =
+                raw(cluster.addresses()[0], "POST", "/", &headers, body.as_bytes()).ok()?;
             (answer.status == 200 && !answer.body.contains("ErrorCode")).then_some(())
         });
         stored.unwrap();
@@ -70,6 +71,8 @@ fn put(cluster: &Cluster, mib: u64) {
 
 fn sent_bytes(cluster: &Cluster, node: usize) -> u64 {
     let (_, page) = cluster.admin_says(node, "/metrics");
-    let value = page.lines().find_map(|line| line.strip_prefix("millrace_snapshot_sent_bytes_total "));
+    let value = page
+        .lines()
+        .find_map(|line| line.strip_prefix("millrace_snapshot_sent_bytes_total "));
     value.unwrap().parse().unwrap()
 }

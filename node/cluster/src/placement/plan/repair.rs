@@ -53,7 +53,9 @@ impl State<'_> {
             crowded.filter(|node| self.neighbours(&without(&group.replicas, **node), **node) > 0);
         let from = *crowded.next()?;
         let rest = without(&group.replicas, from);
-        let new = self.best(group, &rest).filter(|new| self.may_balance(group, from, *new))?;
+        let new = self
+            .best(group, &rest)
+            .filter(|new| self.may_balance(group, from, *new))?;
         let is_better = self.neighbours(&rest, new) < self.neighbours(&rest, from);
         is_better.then(|| with(group, replaced(&group.replicas, from, new)))
     }

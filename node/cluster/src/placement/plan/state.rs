@@ -53,7 +53,13 @@ impl<'a> State<'a> {
     pub(super) fn replace(&mut self, group: &Placed, changed: &Placed) {
         self.count(group, -1);
         self.count(changed, 1);
-        self.reserve(group, changed.replicas.iter().find(|node| !group.replicas.contains(node)));
+        self.reserve(
+            group,
+            changed
+                .replicas
+                .iter()
+                .find(|node| !group.replicas.contains(node)),
+        );
     }
 
     pub(super) fn is_open(&self, node: u64) -> bool {

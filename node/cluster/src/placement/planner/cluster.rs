@@ -128,7 +128,10 @@ fn placed(group: &GroupRecord) -> Placed {
         is_settled: group.is_settled(),
         is_stuck: false,
         is_led: true,
-        is_video: group.resource.as_ref().is_some_and(|key| key.resource_type() == ResourceType::VideoStream),
+        is_video: group
+            .resource
+            .as_ref()
+            .is_some_and(|key| key.resource_type() == ResourceType::VideoStream),
         bytes: None,
     }
 }
