@@ -6,7 +6,7 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use anyhow::{Context, ensure};
-use chaos::journal::Journal;
+use chaos::journal::{self, Event, Journal};
 use chaos::options::{Cli, Command, Run, Where};
 use chaos::plan::Plan;
 use chaos::target::Target;
@@ -84,6 +84,11 @@ async fn whole_run(options: &Run) -> anyhow::Result<ExitCode> {
             let local =
                 Local::launch(&plan, directory.clone(), journal.clone(), binary, before, flags)
                     .await?;
+            if options.restore {
+                let scenario = restore(options, &plan, &directory, &local);
+                let code = interrupted.run_until_cancelled(scenario).await;
+                return code.unwrap_or(Ok(ExitCode::from(UNFINISHED)));
+            }
             Target::Local(Box::new(local))
         }
         Where::Kubernetes => {
@@ -109,12 +114,37 @@ async fn whole_run(options: &Run) -> anyhow::Result<ExitCode> {
     run::run(&plan, &directory, target, journal, interrupted).await?;
     let code = verdict(&directory)?;
     if code == ExitCode::SUCCESS && !options.keep_data {
-        // The disk of the last founder is a mount, which goes with us.
-        for node in 1..=plan.nodes + plan.schedule.len() as u64 {
-            let _ = std::fs::remove_dir_all(directory.join(format!("node-{node}")));
-        }
+        remove_data(&plan, &directory);
     }
     Ok(code)
+}
+
+async fn restore(
+    options: &Run,
+    plan: &Plan,
+    directory: &Path,
+    local: &Local,
+) -> anyhow::Result<ExitCode> {
+    clients::restore::run(plan, directory, local).await?;
+    local.end().await?;
+    for entry in journal::read(directory)? {
+        if let Event::Wrong { rule, what } = entry.event {
+            anyhow::bail!("{rule}: {what}");
+        }
+    }
+    if !options.keep_data {
+        remove_data(plan, directory);
+        std::fs::remove_dir_all(directory.join("backups"))?;
+    }
+    println!("PASSED");
+    Ok(ExitCode::SUCCESS)
+}
+
+fn remove_data(plan: &Plan, directory: &Path) {
+    // The disk of the last founder is a mount, which goes with us.
+    for node in 1..=plan.nodes + plan.schedule.len() as u64 {
+        let _ = std::fs::remove_dir_all(directory.join(format!("node-{node}")));
+    }
 }
 
 fn plan(options: &Run) -> anyhow::Result<Plan> {

@@ -62,6 +62,12 @@ pub struct Run {
     /// Use only these kinds of faults, separated by commas.
     #[arg(long, value_delimiter = ',')]
     pub faults: Option<Vec<String>>,
+    /// Instead of faults: take backups under load, delete all data directories, and restore.
+    #[arg(long, conflicts_with_all = [
+        "schedule", "faults", "workloads", "queues", "seldom", "calm", "pause_max", "target",
+        "binary_before",
+    ])]
+    pub restore: bool,
     /// Directory for the run, which must not exist yet [default: chaos-run-SEED-TIME].
     #[arg(long)]
     pub directory: Option<PathBuf>,

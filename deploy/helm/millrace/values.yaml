@@ -73,6 +73,25 @@ http:
   privateEndpoints: false
   corsOrigins: ["*"]
 
+# Backups to a bucket, by a CronJob. See deploy/backup.md.
+backup:
+  # Such as "0 3 * * *".
+  schedule: ""
+  # http(s)://HOST[:PORT]/BUCKET[/PREFIX]
+  url: ""
+  region: ""
+  # A secret with the bucket's accessKeyId and secretAccessKey.
+  secret: ""
+  # A secret whose entry `keys` encrypts the backups. Keep a copy outside this cluster.
+  keySecret: ""
+  keep: 7
+  # More flags of the command, such as --bytes-per-second=8000000.
+  args: []
+  # A new release waits for a restore. The CronJob is suspended, and its jobs restore.
+  restore: false
+  resources:
+    requests: {cpu: 100m, memory: 512Mi}
+
 # The object store behind S3 and Firehose. Without an endpoint, S3 is not served.
 s3:
   endpoint: ""

@@ -1,5 +1,5 @@
 //! The commands of `millrace` that run no node: clients, operators' tools and Kubernetes hooks.
-//! The process's logs and signals are set up here, too. This crate depends on no service.
+//! The process's logs and signals are set up here, too. Of the services, it uses only S3's client.
 
 use clap::{Args, Subcommand, ValueEnum};
 use futures::future::LocalBoxFuture;
@@ -13,6 +13,7 @@ pub mod print;
 pub mod access;
 pub mod alarm;
 pub mod analytics;
+pub mod backup;
 pub mod bench;
 pub mod bucket;
 pub mod certs;
@@ -64,6 +65,16 @@ pub enum Command {
     Events(cluster::events::Flags),
     /// Add, drain and remove nodes, and transfer leadership.
     Cluster(Cluster),
+    /// Copy a running cluster, or some of its resources, to a directory or a bucket.
+    ///
+    /// The backup has everything that was acknowledged before it began. It reuses the messages and
+    /// records of earlier backups. It contains secrets, so protect it or pass --key-file.
+    Backup(Box<backup::BackupFlags>),
+    /// Fill a new cluster from a backup. Start its nodes with --await-restore.
+    ///
+    /// Afterwards, writes, expiry and deliveries are held until `millrace cluster resume`. If the
+    /// command is interrupted, run it again.
+    Restore(Box<backup::RestoreFlags>),
     /// Check whether a node is alive or ready. Exits with 0 if it is.
     Health(health::Flags),
     /// Test a cluster by sending and receiving a message.
@@ -159,6 +170,8 @@ pub fn run(command: Command, env: Env) -> LocalBoxFuture<'static, anyhow::Result
                 let env = status.proof.bring(&env)?;
                 cluster::status::run(&env, &status.server, admin, &status.look, status.output).await
             }
+            Command::Backup(flags) => backup::backup(&env, *flags).await,
+            Command::Restore(flags) => backup::restore(&env, *flags).await,
             Command::Events(flags) => cluster::events::run(&env, flags).await,
             Command::Health(flags) => health::check(&env, &flags).await,
             Command::Smoke(flags) => smoke::run(&env, &flags).await,

@@ -13,7 +13,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[3]
 DOCS = ROOT / "deploy/docs"
 # installation.py runs these on servers.
-ON_SERVERS = ["installing.md", "backups.md", "security.md"]
+ON_SERVERS = ["installing.md", "../backup.md", "security.md"]
 BLOCK = re.compile(r"^```([^\n]*)\n(.*?)^```$", re.M | re.S)
 COMMAND = re.compile(r"^\$ ((?:.*\\\n)*.*)\n((?:(?!\$ ).*\n)*)", re.M)
 

@@ -38,14 +38,14 @@ class Operator(Reader):
         (self.directory / target / name).write_text(text)
         return text
 
-    def start_node(self, n, node_id):
+    def start_node(self, n, node_id, flags=""):
         host, etc = f"127.0.0.1{n}", self.directory / f"etc{n}"
         self.run(f"rm -rf {etc}; mkdir {etc}; cp master.key root {etc}")
         self.run(f"cp -r millrace-certs/{host} {etc}/peer; cp -r millrace-certs/api-127.0.0.1 {etc}/api")
         own = {'"host1"': f'"{host}"', "0.0.0.0": host, "node_id = 1": f"node_id = {node_id}", "zone1": f"zone{n}"}
         own |= {"/etc/millrace": str(etc), "/var/lib/millrace": f"{self.directory}/data{n}"}
         self.sample("millrace.toml", etc, own)
-        self.start(n, re.search("ExecStart=(.*)", self.sample("millrace.service", etc, own))[1])
+        self.start(n, re.search("ExecStart=(.*)", self.sample("millrace.service", etc, own))[1] + flags)
 
     def start(self, name, command):
         # The backup should have parked queues, and be small.
@@ -63,18 +63,6 @@ class Operator(Reader):
         self.sample("haproxy.cfg", ".")
         self.start("balancer", "haproxy -db -f haproxy.cfg")
         self.until(f"curl -ks https://127.0.0.1:{PORT}")
-
-    def run(self, command):
-        if command == "systemctl start millrace":
-            self.start_node(1, 1)
-        elif command == "systemctl stop millrace":
-            self.processes[1].terminate()
-            assert self.processes[1].wait(120) == 0
-            # The balancer must avoid the stopped node. The backup lacks these messages.
-            self.run("for n in 1 2 3; do millrace queue send orders late; done")
-        else:
-            return super().run(command)
-        return ""
 
 
 def install(operator):
@@ -111,13 +99,15 @@ def back_up_and_restore(operator, ada):
     before = operator.run("millrace export")
     take, restore = BACKUPS.split("## Restore it")
     operator.follow(take)
+    # The balancer must avoid a stopped node. The backup lacks these messages.
+    operator.processes[1].terminate()
+    assert operator.processes[1].wait(120) == 0
+    operator.run("for n in 1 2 3; do millrace queue send orders late; done")
     operator.kill_all()
     for n in 1, 2, 3:
         shutil.rmtree(operator.directory / f"data{n}")
-    operator.run("mkdir data1")
+        operator.start_node(n, n + 3, " --await-restore")
     operator.follow(restore)
-    operator.start_node(2, 4)
-    operator.start_node(3, 5)
     operator.start_balancer(1, 2, 3)
     bodies = re.findall(r"kept-\d|late", operator.run(f"{ada} queue peek orders"))
     assert sorted(bodies) == [f"kept-{n}" for n in range(10)], bodies

@@ -13,6 +13,7 @@ import json
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 import sys
 import time
@@ -281,6 +282,40 @@ def a_buffer_is_delivered_and_its_objects_expire():
     until("all records", lambda: delivered() == texts())
 
 
+def a_backup_restores_tiered_records():
+    """Replaces the cluster. The backup is in a bucket too."""
+
+    def millrace(*words):
+        variables = {f"MILLRACE_{name}_CREDENTIALS_FILE": DIRECTORY / "credentials" for name in ("BACKUP", "TIER")}
+        variables |= {"MILLRACE_BACKUP_URL": f"{STORE}/tier/backups", "MILLRACE_BACKUP_KEY_FILE": DIRECTORY / "key"}
+        variables["MILLRACE_SERVER"] = nodes[0].status()["members"][0]["peer"]
+        done = subprocess.run([os.environ["BINARY"], *words], env=variables, capture_output=True, text=True)
+        return done.stdout + done.stderr
+
+    def succeeds(*words):
+        said = millrace(*words)
+        assert "millrace:" not in said, said
+
+    until("the stream's name", lambda: post(URLS[0], "CreateStream", '{"StreamName":"long","ShardCount":1}')[0] == 200)
+    put(range(6))
+    folder, tier = tiered("long"), f"--tier-url={FLAGS['tier-url']}"
+    assert "pass the nodes' --tier-url" in millrace("backup", "--only=long")
+    succeeds("backup", "--only=long", tier)
+    first = sum(objects("backups").values())
+    succeeds("backup", "--only=long", tier)
+    assert sum(objects("backups").values()) < first + sum(objects(folder).values())
+    for n in range(3):
+        ask("kill", n)
+        shutil.rmtree(f"{nodes[n].directory}/data")
+    for key in objects(folder):
+        store.delete_object(Bucket="tier", Key=key)
+    start(range(3), **{"await-restore": "true"})
+    succeeds("restore", tier)
+    succeeds("cluster", "resume")
+    put([6])
+    replay(reading(), range(7 * BATCH))
+
+
 def only_dead_objects_are_deleted(first):
     folder = tiered("long")
     orphan = first[:-16] + "0" * 16
@@ -314,3 +349,5 @@ with ThreadPoolExecutor() as threads:
         part.result()
 assert not any(node.status()["quarantined"] for node in nodes)
 say("read video, a topic and a buffer from the bucket; dead objects are deleted")
+a_backup_restores_tiered_records()
+say("restored a tiered stream from a backup")

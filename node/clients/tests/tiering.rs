@@ -16,6 +16,7 @@ fn more_than_the_disks_hold_is_replayed_in_order() {
     let (mut store, mut cluster) = (Seaweed::start(), Cluster::describe_only(3));
     cluster.set_environment(&[("MILLRACE_UNLIMITED_SHARDS", "true")]);
     script.envs(store.variables()).arg(cluster.directory());
+    script.env("BINARY", harness::millrace_command().get_program());
     for node in 0..3 {
         script.args([cluster.endpoint(node), cluster.admin(node).to_string()]);
     }

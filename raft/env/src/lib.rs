@@ -77,6 +77,11 @@ pub trait Clock: Send + Sync {
     fn stamp(&self) -> Option<Millis> {
         Some(self.now())
     }
+
+    /// Whether the cluster is held after a restore. The time of its data then stands still.
+    fn is_held(&self) -> bool {
+        false
+    }
 }
 
 /// A monotonic clock, for leases.

@@ -208,6 +208,10 @@ impl Backpressure {
 impl Group {
     /// Whether this leader may propose commands that [add bytes](Machine::adds_bytes).
     pub fn growth(&self) -> Growth {
+        if self.deps.env.clock.is_held() {
+            // New data would get the time of the backup, and expire early.
+            return Growth::Throttled;
+        }
         let shortages = &self.deps.shortages;
         let stops = |node| shortages.stops(node, self.id);
         // A full node is not counted here, because entries are withheld from it.

@@ -66,6 +66,9 @@ impl SkewedClock {
 impl Replica {
     /// This group's current time, given the cluster's time `agreed`.
     pub(super) fn time(&self, machine: &Machine, agreed: Millis, env: &Env) -> Millis {
+        if env.clock.is_held() && machine.as_catalog().is_none() {
+            return machine.now();
+        }
         self.pace().time(machine.now(), agreed, env.uptime.uptime())
     }
 }
@@ -76,9 +79,10 @@ impl Group {
         self.deps.env.clock.stamp().is_some()
     }
 
-    /// Whether the group is so far ahead of the cluster's time that it keeps its own.
-    pub(super) fn is_ahead(&self, machine: &Machine) -> bool {
-        machine.now() > self.deps.env.clock.now().after(Millis(AHEAD_MS_MAX))
+    /// Whether the group keeps its own time: it is far ahead, or held after a restore.
+    pub(super) fn keeps_own_time(&self, machine: &Machine) -> bool {
+        let clock = &self.deps.env.clock;
+        clock.is_held() || machine.now() > clock.now().after(Millis(AHEAD_MS_MAX))
     }
 
     /// The group's current time: the cluster's, unless the group is ahead. 0 while it is unknown,

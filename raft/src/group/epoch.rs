@@ -15,6 +15,7 @@
 use std::collections::BTreeSet;
 use std::io;
 
+use bytes::Bytes;
 use openraft::async_runtime::WatchReceiver;
 use openraft::entry::RaftEntry;
 use openraft::storage::{RaftLogStorage, RaftLogStorageExt};
@@ -24,7 +25,7 @@ use tokio::sync::watch;
 use super::log::LogStore;
 use super::open::{cut_contradiction, load};
 use super::types::{Entry, LeaderId, LogId, Membership, Vote, log_id};
-use super::{Group, GroupDeps, members};
+use super::{Group, GroupDeps, members, wire};
 use crate::feature_level::Level;
 use crate::machine::{Machine, MachineKind, Skip};
 use crate::planted::{Bug, planted};
@@ -160,7 +161,7 @@ impl OnDisk {
     }
 
     /// Whether this epoch was started completely.
-    fn has_begun(&self, epoch: u64) -> bool {
+    pub(crate) fn has_begun(&self, epoch: u64) -> bool {
         of_term(self.last.1) >= epoch && of_term(self.vote) >= epoch
     }
 }
@@ -223,12 +224,41 @@ pub(crate) async fn begin(
                 .map_or(last, |last| last.index);
             last = last.max(applied.index);
         }
-        log.blocking_append([only_member(me, epoch, last + 1)]).await?;
+        log.blocking_append([first_entry([me].into(), epoch, last + 1)])
+            .await?;
     }
     // After the entry: a log without it must not seem to be of the new epoch.
     save_first_vote(&mut log, me, epoch).await?;
     tracing::warn!(group = %id, epoch, from = had.last.0 + 1, "this replica continues as the only member in a new epoch");
     Ok(())
+}
+
+/// Makes the staged rows of a backup the checkpoint of a replica without a log, and starts an epoch
+/// with `voters`. Without a header, the group begins empty.
+pub(crate) async fn begin_restored(
+    deps: &GroupDeps,
+    id: GroupId,
+    kind: MachineKind,
+    header: Bytes,
+    epoch: u64,
+    voters: BTreeSet<NodeId>,
+) -> io::Result<()> {
+    let mut log = LogStore::new(deps.wal.group(id), deps.env.io.clone());
+    let mut last = 0;
+    if header.is_empty() {
+        members::begin(&mut log, &voters).await?;
+    } else {
+        let applied = wire::header_from(&header, deps.env.level)?.0.last_log_id;
+        let applied = applied.filter(|applied| of_term(*applied.leader_id) < epoch);
+        let applied = applied.ok_or_else(|| nothing(id, "no state of an earlier epoch"))?;
+        let committed = deps.checkpointer.commit(id, header, kind).await;
+        committed.map_err(io::Error::other)?;
+        log.purge(applied).await?;
+        last = applied.index;
+    }
+    log.blocking_append([first_entry(voters, epoch, last + 1)])
+        .await?;
+    save_first_vote(&mut log, deps.peers.me(), epoch).await
 }
 
 /// Completes a start that was interrupted between the entry and the vote. Returns whether there was
@@ -265,8 +295,7 @@ fn nothing(id: GroupId, what: &str) -> io::Error {
     io::Error::new(io::ErrorKind::NotFound, reason)
 }
 
-fn only_member(me: NodeId, epoch: u64, index: u64) -> Entry {
-    let members = BTreeSet::from([me]);
+fn first_entry(members: BTreeSet<NodeId>, epoch: u64, index: u64) -> Entry {
     let membership = Membership::new_with_defaults(vec![members.clone()], members);
     let id = log_id(first_term(epoch), index);
     Entry::new(id, EntryPayload::Membership(membership))

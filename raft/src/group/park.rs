@@ -26,6 +26,15 @@ pub struct LastEntry {
     pub term: u64,
 }
 
+impl LastEntry {
+    /// The last entry that a snapshot includes; none if its header is invalid or above `level`.
+    pub fn of_header(header: &[u8], level: crate::feature_level::Level) -> Option<LastEntry> {
+        let id = super::wire::header_from(header, level).ok()?.0.last_log_id?;
+        let (index, term) = (id.index, *id.leader_id);
+        Some(LastEntry { index, term })
+    }
+}
+
 impl Group {
     /// The last entry, if nothing is left to do here: all is applied, a checkpoint has it, and the
     /// machine waits for nothing.
@@ -71,7 +80,7 @@ impl Group {
     pub(crate) fn messages_to_park(&self) -> Option<ParkedMessages> {
         self.replica.read(|machine| {
             let messages = machine.parked_messages(self.time(machine))?;
-            (messages.count == 0 || !self.is_ahead(machine)).then_some(messages)
+            (messages.count == 0 || !self.keeps_own_time(machine)).then_some(messages)
         })
     }
 

@@ -42,6 +42,7 @@ mod parked;
 mod parking;
 mod quarantined;
 mod repair;
+mod restore;
 mod scrub;
 mod updates;
 

@@ -114,6 +114,14 @@ impl Groups {
         self.parked.place(id)?.last
     }
 
+    /// The same, but zero if it was never used, and none if it is not parked.
+    pub fn parked_at(&self, id: GroupId) -> Option<LastEntry> {
+        let place = self.parked.place(id).filter(|_| self.get(id).is_none())?;
+        let last = place.last.unwrap_or(LastEntry { index: 0, term: 0 });
+        // A replica that is being parked may have taken one more entry.
+        (place.last.is_none() || self.deps.wal.group(id).range().is_empty()).then_some(last)
+    }
+
     /// Reads the values of one table from a parked group's checkpoint, without opening the group.
     pub async fn parked_rows(&self, id: GroupId, table: u8) -> Option<Vec<Bytes>> {
         match self.parked.place(id)?.last {

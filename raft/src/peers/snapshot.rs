@@ -9,6 +9,9 @@ use super::pb::{self, peers_client::PeersClient};
 use super::{MESSAGE_BYTES_MAX, Peers, connect};
 use crate::types::NodeId;
 
+/// The receiver of a snapshot that goes into a backup. No node has this id.
+pub const BACKUP: NodeId = NodeId(0);
+
 /// The timeout for one chunk.
 const ANSWER_MAX: Duration = Duration::from_secs(15);
 

@@ -139,6 +139,7 @@ impl Cluster {
                 saturation: SATURATION,
             },
             replace_after: REPLACE_AFTER,
+            await_restore: false,
             keeps_journal: false,
             park_after: self.park_after,
             timing: Timing::default(),

@@ -23,6 +23,7 @@ use sdk::Sdk;
 
 mod calls;
 mod failure;
+pub mod restore;
 mod sdk;
 mod steady;
 mod terms;

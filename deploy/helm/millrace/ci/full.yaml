@@ -152,3 +152,9 @@ runners:
   secret: runner-credentials
   graceSeconds: 120
   nodeSelector: {pool: functions}
+backup:
+  schedule: "0 3 * * *"
+  url: http://store.storage:8333/backups
+  secret: store-credentials
+  keySecret: backup-key
+  args: [--bytes-per-second=8000000]

@@ -11,6 +11,10 @@
       fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
 - name: MILLRACE_RENUMBER
   value: "true"
+{{- if (.Values.backup).restore }}
+- name: MILLRACE_AWAIT_RESTORE
+  value: "true"
+{{- end }}
 - name: MILLRACE_DATA_DIR
   # A subdirectory, because the volume's root may contain entries such as lost+found.
   value: /var/lib/millrace/node

@@ -44,13 +44,19 @@ spec:
         {{- with .Values.networkPolicy.metricsFrom }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
-    # Peers and administration: only the nodes themselves.
+    # Peers and administration: only the nodes themselves, and backups.
     - ports:
         - port: peers
       from:
         - podSelector:
             matchLabels:
               {{- include "millrace.nodes" . | nindent 14 }}
+        {{- if (.Values.backup).url }}
+        - podSelector:
+            matchLabels:
+              {{- include "millrace.selector" . | nindent 14 }}
+              app.kubernetes.io/component: backup
+        {{- end }}
   {{- if .Values.networkPolicy.restrictEgress }}
   egress:
     - to:

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use clap::{Args, Subcommand};
-use futures::future::BoxFuture;
+use futures::future::LocalBoxFuture;
 use node_cluster::admin::pb;
 use raft::env::Env;
 
@@ -111,6 +111,8 @@ pub enum Action {
     },
     /// Wait until replicas and leaders are balanced. The cluster balances them automatically.
     Rebalance,
+    /// Let a restored cluster accept writes, expire old data and deliver messages.
+    Resume,
     /// Recover a group from one replica after its majority is permanently lost. Acknowledged
     /// messages may be lost.
     UnsafeRecover(recover::Flags),
@@ -120,7 +122,7 @@ pub enum Action {
 ///
 /// # Errors
 /// If the cluster rejects the request, or no node answers.
-pub fn run(env: &Env, cluster: Cluster) -> BoxFuture<'_, anyhow::Result<()>> {
+pub fn run(env: &Env, cluster: Cluster) -> LocalBoxFuture<'_, anyhow::Result<()>> {
     Box::pin(execute(env, cluster))
 }
 
@@ -180,6 +182,7 @@ async fn execute(env: &Env, cluster: Cluster) -> anyhow::Result<()> {
             }
             return show_levels(&asker.status().await?, cluster.output);
         }
+        Action::Resume => crate::backup::resume(env, &cluster.server).await?,
         Action::Rebalance => asker.await_even().await?,
         Action::UnsafeRecover(flags) => recover::recover(env, &mut asker, &flags).await?,
     }

@@ -16,6 +16,7 @@ use raft::env::{Acceptor, Caller, Listener};
 use tokio_util::sync::CancellationToken;
 
 mod audit;
+pub mod backup;
 mod events;
 pub mod names;
 mod placed;

@@ -23,11 +23,13 @@ use super::{pb, status};
 use crate::cluster::feature_levels::{self, HoldError};
 use crate::cluster::peer_handler::PeerHandler;
 use crate::cluster::readiness::Readiness;
+use crate::placement::hold::Hold;
 
 /// How long a change waits for the local catalog replica to apply it.
 const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// One node's admin service.
+#[derive(Clone)]
 pub struct Service {
     /// The node's environment.
     pub env: Env,
@@ -37,6 +39,7 @@ pub struct Service {
     pub peer_handler: Arc<PeerHandler>,
     /// This node's readiness.
     pub readiness: Readiness,
+    pub(crate) hold: Hold,
 }
 
 impl Service {
@@ -87,6 +90,7 @@ impl pb::admin_server::Admin for Service {
             .await
             .map_err(|e| Status::unavailable(format!("{e:#}")))?;
         complete(&mut seen, &catalog);
+        seen.restore = self.hold.name().to_owned();
         Ok(Response::new(seen))
     }
 

@@ -13,6 +13,7 @@ use raft::peers::server;
 use super::core::Core;
 use super::join::Member;
 use super::tasks::Tasks;
+use crate::admin::backup::Backups;
 use crate::admin::scrape::{self, Sources};
 use crate::admin::service::Service;
 use crate::admin::{self, Admin};
@@ -37,13 +38,15 @@ impl Core {
     ) -> Admin {
         let end = tasks.end.clone();
         let operators = Service {
+            hold: self.hold.clone(),
             journal: self.live.journal.clone(),
             env: self.env.clone(),
             peer_handler: self.peer_handler.clone(),
             readiness: self.readiness.clone(),
         };
         let more = self.readiness.grpc_health(end.clone()).await;
-        let more = more.add_service(operators.server());
+        let backups = Backups::server(operators.clone(), self.config.partitions.replicas);
+        let more = more.add_service(operators.server()).add_service(backups);
         let (peers, handler) = (self.peers.clone(), self.peer_handler.clone());
         let serving = server::serve(peers, handler, peer_port, more, end.clone());
         tasks.spawn(async { serving.await.context("the peer listener failed") });
@@ -126,6 +129,7 @@ impl Member {
             core.groups.clone(),
             core.peers.clone(),
             core.polls.clone(),
+            core.hold.clone(),
             self.internal.clone(),
             end.clone(),
         ));
@@ -171,11 +175,16 @@ impl Member {
             identity: core.identity.clone(),
         };
         tasks.spawn(feature_levels::run(levels, end.clone()));
-        let mut workers = Workers::new(Frame {
+        let frame = Frame {
             panics: core.live.panics.clone(),
             stop: end.clone(),
-        });
+        };
+        let mut workers = Workers::new(frame.clone());
         self.services.add_workers(&mut workers);
+        for worker in workers.into_tasks() {
+            tasks.spawn_safe(core.hold.clone().run(worker));
+        }
+        let mut workers = Workers::new(frame);
         let groups = core.groups.clone();
         workers.add(Expiry { groups });
         let parking = Parking {

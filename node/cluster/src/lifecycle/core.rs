@@ -26,6 +26,7 @@ use crate::cluster::feature_levels;
 use crate::cluster::identity::Identity;
 use crate::cluster::peer_handler::PeerHandler;
 use crate::cluster::readiness::Readiness;
+use crate::placement::hold::Hold;
 use crate::placement::planner::PlannerStatus;
 use crate::placement::stalls::Stalls;
 
@@ -39,6 +40,7 @@ pub(super) struct Core {
     pub(super) me: NodeRecord,
     pub(super) identity: Arc<Mutex<Identity>>,
     pub(super) clock: Arc<AgreedClock>,
+    pub(super) hold: Hold,
     pub(super) peers: Arc<Peers>,
     pub(super) groups: Arc<Groups>,
     pub(super) polls: Arc<Polls>,
@@ -101,6 +103,7 @@ impl Core {
             internal: RwLock::new(None),
         });
         Ok(Core {
+            hold: Hold::new(config.await_restore, clock.clone()),
             config,
             registry,
             env,

@@ -46,6 +46,7 @@ impl Core {
         )
         .await?;
         let catalog = self.open_catalog().await?;
+        catalog.read(|c| self.hold.update(c));
         self.router.set_catalog(catalog.clone());
         let internal = InternalClient {
             catalog: catalog.clone(),

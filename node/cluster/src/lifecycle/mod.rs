@@ -181,7 +181,7 @@ impl Member {
     /// Serves clients until the returned token is cancelled, then finishes in-flight requests.
     fn serve(&self, tasks: &mut Tasks, port: http::Port, handle: &Handle) -> CancellationToken {
         let core = &self.core;
-        let readiness = core.readiness.clone();
+        let (readiness, hold) = (core.readiness.clone(), core.hold.clone());
         let drain = CancellationToken::new();
         let stop = http::Stop {
             drain: drain.clone(),
@@ -190,7 +190,7 @@ impl Member {
         let frontend = http::Frontend::new(
             core.registry.clone(),
             self.services.clone(),
-            Box::new(move || readiness.may_serve()),
+            Box::new(move || readiness.may_serve() && !hold.is_loading()),
             core.live.requests.clone(),
             &core.config,
             stop,

@@ -44,7 +44,7 @@ impl Placement {
 /// survivor's stay untouched until the survivor leads.
 pub(super) fn still_takes_part(record: &GroupRecord, me: NodeId, is_on_disk: bool) -> bool {
     let has_part = is_on_disk || record.is_initial_member(me.0);
-    let may_vote = record.epoch == 0 || record.is_settled() || record.survivor == me.0;
+    let may_vote = record.is_settled() || [0, me.0].contains(&record.survivor);
     has_part && may_vote && record.members.contains(&me.0)
 }
 

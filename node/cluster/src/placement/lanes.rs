@@ -68,6 +68,10 @@ impl Placement {
     /// The others are queued to be opened.
     pub(super) fn look_for_placed(&mut self, these: &BTreeSet<GroupId>) {
         let closed: Vec<Closed> = self.catalog.read(|c| {
+            self.hold.update(c);
+            if self.hold.is_loading() {
+                return Vec::new();
+            }
             let records = these.iter().filter_map(|id| c.group(*id));
             records.filter_map(|record| self.closed(c, record)).collect()
         });

@@ -25,6 +25,7 @@ use tokio_util::sync::CancellationToken;
 mod closing;
 mod epochs;
 pub(crate) mod full_leader;
+pub(crate) mod hold;
 mod lanes;
 pub(crate) mod leader_transfer;
 pub(crate) mod liveness;
@@ -40,6 +41,7 @@ pub(crate) mod survey;
 mod sweep;
 
 use closing::Reports;
+use hold::Hold;
 use lanes::Lane;
 use removal::RemovalReason;
 use sweep::Sweep;
@@ -52,6 +54,7 @@ pub(crate) struct Placement {
     catalog: Arc<CatalogView>,
     groups: Arc<Groups>,
     polls: Arc<Polls>,
+    hold: Hold,
     /// Replicas left by an earlier run or parked by this one. `groups` lists the open ones.
     left: BTreeSet<GroupId>,
     /// Replicas that this run has opened. If one closes again, it must not be mistaken for a new
@@ -86,10 +89,11 @@ pub(crate) async fn follow(
     groups: Arc<Groups>,
     peers: Arc<Peers>,
     polls: Arc<Polls>,
+    hold: Hold,
     internal: InternalClient,
     stop: CancellationToken,
 ) -> anyhow::Result<()> {
-    let mut placement = Placement::new(&catalog, &groups, polls, internal).await?;
+    let mut placement = Placement::new(&catalog, &groups, polls, hold, internal).await?;
     let mut applied = catalog.group().replica().applied();
     let mut seen = None;
     let hears = |wake| matches!(wake, Wake::Placement(_) | Wake::MoveTask(_));
@@ -106,6 +110,7 @@ pub(crate) async fn follow(
         let version = catalog.read(|c| c.version());
         if seen != Some(version) {
             seen = Some(version);
+            catalog.read(|c| placement.hold.update(c));
             set_addresses(&peers, &catalog);
         }
         tokio::select! {
@@ -161,6 +166,7 @@ impl Placement {
         catalog: &Arc<CatalogView>,
         groups: &Arc<Groups>,
         polls: Arc<Polls>,
+        hold: Hold,
         internal: InternalClient,
     ) -> anyhow::Result<Placement> {
         groups.park_again();
@@ -170,6 +176,7 @@ impl Placement {
             catalog: catalog.clone(),
             groups: groups.clone(),
             polls,
+            hold,
             is_current: false,
             placed: BTreeMap::new(),
             opening: JoinSet::new(),

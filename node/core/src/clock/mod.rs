@@ -21,6 +21,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use parking_lot::Mutex;
@@ -55,6 +56,7 @@ pub struct AgreedClock {
     me: NodeId,
     began: Instant,
     state: Mutex<State>,
+    is_held: AtomicBool,
 }
 
 #[derive(Default)]
@@ -102,7 +104,13 @@ impl AgreedClock {
             me,
             began: Instant::now(),
             state: Mutex::default(),
+            is_held: AtomicBool::new(false),
         })
+    }
+
+    /// Sets [`Clock::is_held`].
+    pub fn hold(&self, is_held: bool) {
+        self.is_held.store(is_held, Ordering::Release);
     }
 
     /// The node's uncorrected time, which it reports to other nodes.
@@ -220,6 +228,10 @@ impl State {
 impl Clock for AgreedClock {
     fn now(&self) -> Millis {
         self.stamp().unwrap_or_default()
+    }
+
+    fn is_held(&self) -> bool {
+        self.is_held.load(Ordering::Acquire)
     }
 
     fn stamp(&self) -> Option<Millis> {

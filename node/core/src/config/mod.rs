@@ -40,6 +40,8 @@ pub struct Config {
     /// Whether the node keeps a journal of events. The simulation does not, because a journal
     /// needs a thread and a real disk.
     pub keeps_journal: bool,
+    /// Whether a new cluster stays empty until a backup is restored.
+    pub await_restore: bool,
     /// `host:port` of the AWS API.
     pub listen: String,
     /// `host:port` of peers and administration (gRPC).

@@ -2,6 +2,7 @@
 //!
 //! - `addresses`: nodes whose ports all change at each start
 //! - `seeds`: seeds that are silent, late, wrong, or another cluster's
+//! - `backup`: backups, restores, and the hold after them
 //! - `behind`: a follower that the log cannot help any more, lost and damaged checkpoints
 //! - `blackout`: all nodes die at once, after checkpoints
 //! - `disk`: a disk that takes no more
@@ -19,6 +20,7 @@
 //! - `unsafe_recover`: queues and a catalog whose majority is lost for good
 
 pub(crate) mod addresses;
+mod backup;
 mod behind;
 mod bit_rot;
 mod blackout;

@@ -20,6 +20,7 @@ use super::{Secure, direct};
 
 const PEERS: &str = include_str!("../../../../raft/proto/peer.proto");
 const ADMIN: &str = include_str!("../../../cluster/proto/admin.proto");
+const BACKUP: &str = include_str!("../../../cluster/proto/backup.proto");
 const PAGES: &str = include_str!("../../../cluster/src/admin/mod.rs");
 
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -100,7 +101,7 @@ async fn without_a_certificate_of_the_cluster_nothing_is_learned() {
     assert!(pages.contains(&"/status"), "{pages:?}");
     for (who, net) in strangers {
         assert_eq!(direct::open(&*net, &peer, &Open::default()).await, None, "{who}");
-        for path in operations(PEERS).into_iter().chain(operations(ADMIN)) {
+        for path in [PEERS, ADMIN, BACKUP].into_iter().flat_map(operations) {
             let rejected = call(net.clone(), &peer, &path).await.unwrap_err();
             // The connection ends: there is no answer of the service, not even a rejection.
             assert!(
@@ -144,7 +145,7 @@ async fn operators_and_nodes_have_their_own_operations() {
     }
     let opened = direct::open(&*operator, &server, &Open::default()).await;
     assert_eq!(opened.unwrap().rejection, "this takes the certificate of a node");
-    for path in operations(ADMIN) {
+    for path in [ADMIN, BACKUP].into_iter().flat_map(operations) {
         let is_of_nodes = OF_NODES.iter().any(|name| path.ends_with(name));
         let is_rejected = code(&node, &path).await == Code::PermissionDenied;
         assert_eq!(is_rejected, !is_of_nodes, "{path}");

@@ -162,7 +162,9 @@ pub(crate) async fn update_data_retention(
         let oldest = now
             .0
             .saturating_sub(u64::from(settings.retention_hours) * HOUR_MS);
-        settings.kept_since_ms = settings.kept_since_ms.max(oldest);
+        if !context.backend.env.clock.is_held() {
+            settings.kept_since_ms = settings.kept_since_ms.max(oldest);
+        }
         settings.retention_hours = retention(i64::from(settings.retention_hours) + hours)?;
         Ok(())
     };

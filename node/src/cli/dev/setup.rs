@@ -136,6 +136,7 @@ impl Setup {
             zone_from_kubernetes_node: None,
             partitions: Partitions::default(),
             replace_after: REPLACE_AFTER,
+            await_restore: false,
             keeps_journal: true,
             park_after: PARK_AFTER,
             timing: Timing::default(),

@@ -24,7 +24,7 @@ impl Server {
             };
         }
         each! {
-            config node_id renumber data_dir listen peer_listen admin_listen advertise
+            config node_id renumber data_dir listen peer_listen admin_listen advertise await_restore
             peer_tls_dir insecure_peers open_metrics queues_in_metrics service_metrics seeds
             bootstrap_expect join zone zone_from_kubernetes_node replicas replace_after_seconds
             park_after_seconds master_key_file video_disk_bytes

@@ -41,6 +41,11 @@ pub struct Server {
     #[arg(long, env = "MILLRACE_RENUMBER", num_args = 0..=1, default_missing_value = "true")]
     #[arg(help_heading = "Node")]
     pub renumber: Option<bool>,
+    /// Keep a new cluster empty, and reject clients, until `millrace restore` has filled it. Has no
+    /// effect on a cluster with data [default: false].
+    #[arg(long, env = "MILLRACE_AWAIT_RESTORE", num_args = 0..=1, default_missing_value = "true")]
+    #[arg(help_heading = "Node")]
+    pub await_restore: Option<bool>,
     /// Data directory.
     #[arg(long, env = "MILLRACE_DATA_DIR")]
     #[arg(help_heading = "Node")]

@@ -80,6 +80,7 @@ impl Server {
             bootstrap_expect: addresses.bootstrap_expect,
             partitions,
             replace_after,
+            await_restore: self.await_restore.unwrap_or(false),
             keeps_journal: true,
             park_after,
             timing,

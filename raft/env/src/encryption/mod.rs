@@ -67,6 +67,8 @@ pub enum Purpose {
     Journal = 7,
     /// An object of tiered storage.
     Object = 9,
+    /// A backup.
+    Backup = 20,
 }
 
 /// A record failed authentication.

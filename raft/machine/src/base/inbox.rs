@@ -54,6 +54,12 @@ impl Inbox {
         self.origins.get(&origin).map_or(0, |known| known.last)
     }
 
+    /// The same for all origins.
+    pub(crate) fn all(&self) -> BTreeMap<u64, u64> {
+        let origins = self.origins.iter();
+        origins.map(|(origin, known)| (*origin, known.last)).collect()
+    }
+
     /// Forgets the `count` origins directly before `origin`, which have ended. Does nothing if
     /// `origin` itself has ended.
     pub(crate) fn end_before(&mut self, origin: u64, count: u64) {

@@ -34,6 +34,7 @@ mod cluster;
 mod deliveries;
 mod queues;
 mod resources;
+mod restore;
 mod rows;
 mod view;
 
@@ -127,6 +128,9 @@ impl Catalog {
 
     /// Performs an operation unless it exceeds a bound, and keeps the totals in step.
     fn within_bounds(&mut self, now: Millis, op: CatalogOp) -> CatalogAnswer {
+        if self.must_wait_for_restore(&op) {
+            return CatalogAnswer::Rejected(rejection(RejectionReason::NoNodes, "restore"));
+        }
         if self.cluster.level >= Level::NINE
             && let Err(rejection) = self.resources.admit(&op)
         {
@@ -152,6 +156,9 @@ impl Catalog {
             CatalogOp::RaiseLevel(raise) => cluster.raise_level(raise),
             CatalogOp::RecoverGroup(recover) => cluster.recover_group(recover),
             CatalogOp::EnterEpoch(enter) => cluster.enter_epoch(enter),
+            CatalogOp::Restore(restore) => {
+                return self.restore(restore).unwrap_or_else(CatalogAnswer::Rejected);
+            }
             CatalogOp::CloseReplicas(close) => cluster.close_replicas(close),
             CatalogOp::CreateResource(create) => resources.create(cluster, now, create),
             CatalogOp::DeleteResource(key) => resources.delete(cluster, now, key),

@@ -10,6 +10,7 @@ use raft_types::Millis;
 
 use super::Catalog;
 use super::resources::without_shards;
+use super::restore::RestoreRecord;
 use crate::base::clock::Clock;
 use crate::base::idempotency;
 use crate::base::row::{Delta, LoadError, Row, named_key, numbered_key, single_key};
@@ -41,6 +42,8 @@ pub(super) struct MetaRecord {
     level: u32,
     #[prost(uint64, tag = "50")]
     epoch: u64,
+    #[prost(message, optional, tag = "60")]
+    restore: Option<RestoreRecord>,
 }
 
 /// A recently deleted name.
@@ -119,6 +122,7 @@ impl Catalog {
             invocations_end: self.invocations.end(),
             level: self.cluster.level.0,
             epoch: self.cluster.epoch,
+            restore: self.cluster.restore.clone(),
         }
     }
 
@@ -144,6 +148,7 @@ impl Catalog {
         catalog.cluster.changes.version = meta.version;
         catalog.cluster.next_group = meta.next_group;
         catalog.cluster.epoch = meta.epoch;
+        catalog.cluster.restore = meta.restore.clone();
         catalog.invocations = invocations.finish(meta.invocations_end)?;
         catalog.saved_meta = Some(meta);
         Ok(catalog)

@@ -197,6 +197,11 @@ impl Queue {
         })
     }
 
+    /// The number of the last entry that has arrived here, by origin.
+    pub fn arrivals(&self) -> BTreeMap<u64, u64> {
+        self.inbox.all()
+    }
+
     /// Whether a message is on its way to another partition.
     pub fn has_outgoing(&self) -> bool {
         self.backlog.outbox.under_way() > 0

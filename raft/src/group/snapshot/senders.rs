@@ -11,6 +11,7 @@ use super::sender::SnapshotSender;
 use crate::group::replica::State;
 use crate::group::types::SnapshotMeta;
 use crate::machine::{Delta, Stored};
+use crate::peers::snapshot::BACKUP;
 use crate::types::NodeId;
 
 /// A receiver's report that a follower is sending to it counts for this long.
@@ -100,7 +101,9 @@ impl SnapshotSenders {
     /// least this one, and the log keeps what follows it.
     pub(crate) fn oldest(&self) -> Option<SnapshotMeta> {
         let open = self.open.lock();
-        let sealed = open.iter().filter(|sender| !sender.has_gone_on());
+        let sealed = open
+            .iter()
+            .filter(|sender| sender.to != BACKUP && !sender.has_gone_on());
         let sealed = sealed.filter_map(|sender| sender.sealed());
         sealed.min_by_key(|meta| meta.last_log_id)
     }

@@ -14,6 +14,7 @@ use crate::journal::Journal;
 use crate::plan::Plan;
 
 mod admin;
+mod backup;
 mod data;
 mod disk;
 mod life;

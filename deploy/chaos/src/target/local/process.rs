@@ -42,6 +42,8 @@ pub(super) struct Process {
     pub(super) number: Cell<u64>,
     /// Whether it takes any number, if it has none.
     renumber: Cell<bool>,
+    /// Whether it starts with `--await-restore`.
+    pub(super) awaits_restore: Cell<bool>,
 }
 
 impl Process {
@@ -65,6 +67,7 @@ impl Process {
             failures: Cell::new(0),
             number: Cell::new(node),
             renumber: Cell::new(false),
+            awaits_restore: Cell::new(false),
         })
     }
 
@@ -99,6 +102,7 @@ impl Process {
             .env("MILLRACE_AUTH", "off")
             .env("NO_COLOR", "1");
         command.args(&self.arguments);
+        command.args(self.awaits_restore.get().then_some("--await-restore"));
         if self.renumber.get() {
             command.arg("--renumber");
         }

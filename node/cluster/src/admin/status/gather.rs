@@ -52,6 +52,7 @@ pub async fn of_cluster(env: &Env, address: &str) -> anyhow::Result<pb::ClusterS
         groups,
         quarantined: quarantined_lines(&answers),
         planned: answers.values().filter_map(|answer| answer.planned).max(),
+        restore: String::new(),
     };
     super::at_risk::mark(&mut status);
     Ok(status)

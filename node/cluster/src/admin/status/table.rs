@@ -99,8 +99,13 @@ fn summary(status: &pb::ClusterStatus) -> String {
         0 => String::new(),
         count => format!("; {}", count_at_risk(count)),
     };
+    let restore = match status.restore.as_str() {
+        "loading" => "Clients are rejected until `millrace restore` has finished.\n",
+        "held" => "Writes, expiry and deliveries are held until `millrace cluster resume`.\n",
+        _ => "",
+    };
     format!(
-        "{ready} of {} nodes are ready; {served}{risk}\n",
+        "{ready} of {} nodes are ready; {served}{risk}\n{restore}",
         status.nodes.len()
     )
 }

@@ -21,7 +21,8 @@ pub(super) async fn increase_stream_retention_period(
 ) -> Result<Done> {
     let change = |settings: &mut StreamSettings| {
         let hours = input.new_hours(settings.retention_hours)?;
-        if hours > settings.retention_hours {
+        // Nothing has expired while a restored cluster is held.
+        if hours > settings.retention_hours && !context.backend.env.clock.is_held() {
             let now = context.backend.catalog.time();
             let kept_since_ms = (now.0 + 1).saturating_sub(settings.retention_ms());
             settings.kept_since_ms = settings.kept_since_ms.max(kept_since_ms);

@@ -43,6 +43,31 @@ impl Cluster {
         group_id
     }
 
+    /// Places a group of a backup. Its members count as joined, so none ever starts it empty.
+    pub(in crate::catalog) fn place_restored(
+        &mut self,
+        group_id: u64,
+        resource: &ResourceKey,
+        replicas: u32,
+        epoch: u64,
+    ) {
+        let places = Places::new(&self.nodes, |node| self.drains(node), &[]);
+        let replicas = self.loads.choose(&places, replicas);
+        self.loads.add(&replicas);
+        let group = GroupRecord {
+            group_id,
+            members: placement::in_order(&replicas),
+            joined: placement::in_order(&replicas),
+            founders: replicas.clone(),
+            replicas,
+            resource: Some(resource.clone()),
+            epoch,
+            ..Default::default()
+        };
+        self.groups.insert(group_id, group);
+        self.group_changed(group_id);
+    }
+
     /// The candidates that count. Groups that are placed before the level is set ignore them.
     fn effective_candidates<'a>(&self, candidates: &'a [u64]) -> &'a [u64] {
         if self.level.is_set() { candidates } else { &[] }

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use raft_types::GroupId;
 
 use super::changes::Changes;
+use super::restore::RestoreRecord;
 use crate::Wake;
 use crate::command::catalog::{GroupRecord, NodeRecord};
 use crate::command::cluster::NodeStanding;
@@ -21,6 +22,7 @@ mod recovery;
 use closings::Closings;
 use placement::Loads;
 pub(super) use placement::in_order;
+pub(super) use recovery::{GROUPS_STEP, NUMBERS};
 
 /// Nodes and groups.
 pub(super) struct Cluster {
@@ -29,6 +31,8 @@ pub(super) struct Cluster {
     pub(super) next_group: u64,
     /// The number of times that the catalog was recovered.
     pub(super) epoch: u64,
+    /// Set if the cluster began as a backup.
+    pub(super) restore: Option<RestoreRecord>,
     pub(super) nodes: BTreeMap<u64, NodeRecord>,
     /// Nodes that are draining or removed.
     pub(super) standings: BTreeMap<u64, NodeStanding>,
@@ -49,6 +53,7 @@ impl Cluster {
             level: Level::ZERO,
             next_group: GroupId::CATALOG.0 + 1,
             epoch: 0,
+            restore: None,
             nodes: BTreeMap::new(),
             standings: BTreeMap::new(),
             groups: BTreeMap::new(),

@@ -23,11 +23,11 @@ use crate::command::cluster::{EnterEpoch, RecoverGroup};
 use crate::feature_level::Level;
 
 /// Each epoch's numbers begin at this times the epoch.
-const NUMBERS: u64 = 1 << 32;
+pub(in crate::catalog) const NUMBERS: u64 = 1 << 32;
 /// What an epoch adds to group ids from level 9 on. A topic's id must fit in 35 bits
 /// ([`origin_of_subscription`](crate::command::queue::origin_of_subscription)), which [`NUMBERS`]
 /// exceeds in the eighth epoch. This step leaves room for more than 400.
-const GROUPS_STEP: u64 = 1 << 26;
+pub(in crate::catalog) const GROUPS_STEP: u64 = 1 << 26;
 /// There are no more: numbers must not run out.
 const EPOCHS_MAX: u64 = 1 << 31;
 
@@ -72,6 +72,10 @@ impl Cluster {
                 false => self.next_group.max(first),
             };
             self.changes.version = self.changes.version.max(first);
+            if self.restore.is_some() {
+                // Its versions began above those of another cluster's epochs.
+                self.changes.version += NUMBERS * epochs;
+            }
             self.unsettle_all();
             self.next_version();
         }

@@ -14,6 +14,7 @@ mod of_type;
 mod quotas;
 mod records;
 mod resources;
+mod restore;
 mod streams;
 mod transaction;
 
@@ -25,6 +26,7 @@ pub use resources::{
     AddPartitions, AddPermission, CreateResource, RemovePermission, SetAttributes, TagResource,
     UntagResource,
 };
+pub use restore::{Restore, RestoreStage};
 pub use streams::{ConsumerRecord, EndShard, SetStream, ShardPhase, ShardRecord, StreamRecord};
 pub use transaction::{RangeRead, RecordRead, Transaction};
 
@@ -38,7 +40,7 @@ pub struct CatalogCommand {
     #[prost(
         oneof = "CatalogOp",
         tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 23, 24, 30, \
-                31, 32, 33"
+                31, 32, 33, 40"
     )]
     pub op: Option<CatalogOp>,
 }
@@ -109,6 +111,9 @@ pub enum CatalogOp {
     /// Recovers the catalog itself, after it lost its majority.
     #[prost(message, tag = "24")]
     EnterEpoch(EnterEpoch),
+    /// Fills an empty cluster from a backup.
+    #[prost(message, tag = "40")]
+    Restore(Restore),
     /// An operation on a resource other than a queue.
     #[prost(message, tag = "30")]
     OfType(OfType),

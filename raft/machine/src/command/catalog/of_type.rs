@@ -86,6 +86,7 @@ impl CatalogOp {
             CatalogOp::RegisterNode(_)
             | CatalogOp::ReportMoveTask(_)
             | CatalogOp::MoveGroup(_)
+            | CatalogOp::Restore(_)
             | CatalogOp::SettleGroup(_)
             | CatalogOp::DrainNode(_)
             | CatalogOp::RemoveNode(_)

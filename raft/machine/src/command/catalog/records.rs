@@ -288,7 +288,7 @@ pub struct GroupRecord {
     /// The number of times that the group was recovered. Replicas of earlier epochs are invalid.
     #[prost(uint64, tag = "11")]
     pub epoch: u64,
-    /// The node whose replica began that epoch; 0 in epoch 0.
+    /// The node whose replica began that epoch; 0 in epoch 0, and if a restore began it.
     #[prost(uint64, tag = "12")]
     pub survivor: u64,
     /// While the group moves: how many members it has at least, whatever of the move is done. 0 if

@@ -156,7 +156,7 @@ pub(crate) const RESOURCE_TYPES: Tags = tags(
 pub(crate) const CATALOG_OPS: Tags = tags(
     "command::catalog::CatalogOp",
     &[2..=20, 23..=24, OF_TYPE..=31],
-    &[(32, Level::TEN), (33, Level::SEVENTEEN)],
+    &[(32, Level::TEN), (33, Level::SEVENTEEN), (40, Level::SEVENTEEN)],
 );
 
 /// The tags of commands and replies.
@@ -208,6 +208,9 @@ const COMMANDS: &[Tags] = &[
     tags("command::catalog::Transaction", &[1..=5], &[]),
     tags("command::catalog::RecordRead", &[1..=2], &[]),
     tags("command::catalog::RangeRead", &[1..=3], &[]),
+    // Only parts of an operation of level 17.
+    tags("command::catalog::Restore", &[1..=7], &[]),
+    tags("command::catalog::RestoreStage", &[0..=3], &[]),
     tags("command::cluster::DrainNode", &[1..=2], &[]),
     tags("command::cluster::RemoveNode", &[1..=1], &[]),
     tags("command::cluster::AdmitNode", &[1..=2], &[]),

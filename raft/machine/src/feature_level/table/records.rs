@@ -46,8 +46,9 @@ pub(super) const RECORDS: &[Tags] = &[
     tags(
         "machine::catalog::rows::MetaRecord",
         &[1..=5, 40..=40, 50..=50],
-        &[],
+        &[(60, Level::SEVENTEEN)],
     ),
+    tags("machine::catalog::restore::RestoreRecord", &[1..=2], &[]),
     tags("machine::catalog::cluster::closings::Closing", &[1..=4], &[]),
     tags("machine::catalog::rows::DeletedRecord", &[1..=2], &[]),
     tags("machine::queue::attempts::AttemptRecord", &[1..=1], &[]),

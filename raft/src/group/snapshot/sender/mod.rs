@@ -21,6 +21,7 @@ use crate::group::types::SnapshotMeta;
 use crate::machine::row::numbered_key;
 use crate::machine::{Delta, Row, RowValue, ScanCursor, Stored, tables};
 use crate::peers::pb;
+use crate::peers::snapshot::BACKUP;
 use crate::planted::{Bug, planted};
 use crate::types::NodeId;
 
@@ -130,10 +131,10 @@ impl SnapshotSender {
         self.core.lock().sealed.clone()
     }
 
-    /// The first entry that the receiver needs, once that is known.
+    /// The first entry that the receiver needs, once that is known. A backup needs none.
     pub(crate) fn needs(&self) -> Option<u64> {
         let core = self.core.lock();
-        core.sealed.as_ref().map(|_| core.needs)
+        (core.sealed.is_some() && self.to != BACKUP).then_some(core.needs)
     }
 
     /// Whether the receiver has advanced past the snapshot.

@@ -138,6 +138,7 @@ fn grown(before: Option<&ResourceRecord>, op: &CatalogOp) -> Option<ResourceReco
         | CatalogOp::ReportMoveTask(_)
         | CatalogOp::RegisterNode(_)
         | CatalogOp::MoveGroup(_)
+        | CatalogOp::Restore(_)
         | CatalogOp::SettleGroup(_)
         | CatalogOp::DrainNode(_)
         | CatalogOp::RemoveNode(_)

@@ -1,0 +1,111 @@
+//! `millrace backup` and `millrace restore`. `deploy/backup.md` says what they promise.
+//!
+//! `take.rs` decides which groups to copy and when, and `copy.rs` copies one. `restore.rs` writes
+//! them to a new cluster. `nodes.rs` calls the nodes. `repository.rs` has the format of backups,
+//! which lie in a directory or a bucket (`storage.rs`).
+
+use std::path::PathBuf;
+use std::time::Duration;
+
+use anyhow::Context;
+use clap::Args;
+use indicatif::HumanBytes;
+use raft::env::Env;
+use raft::peers::Throttle;
+
+use crate::operator_tls::OperatorTls;
+use crate::progress::Progress;
+use storage::Storage;
+
+mod copy;
+mod nodes;
+mod numbers;
+mod plan;
+mod repository;
+mod restore;
+mod storage;
+mod take;
+
+pub use restore::RestoreFlags;
+pub(crate) use restore::{restore, resume};
+pub use take::BackupFlags;
+pub(crate) use take::backup;
+
+/// Groups that are copied at a time.
+const GROUPS_AT_ONCE: usize = 4;
+
+/// The flags that both commands have.
+#[derive(Args, Debug)]
+struct Shared {
+    /// Where the backups are: a directory, or http(s)://HOST[:PORT]/BUCKET[/PREFIX].
+    #[arg(value_name = "DIRECTORY|URL", env = "MILLRACE_BACKUP_URL")]
+    location: String,
+    /// File with the key that encrypts the backups, in the format of --master-key-file.
+    #[arg(long, env = "MILLRACE_BACKUP_KEY_FILE")]
+    key_file: Option<PathBuf>,
+    /// The most bytes to copy in a second; 0 for no limit.
+    #[arg(long, default_value_t = 32 << 20)]
+    bytes_per_second: u64,
+    /// The bucket's region [default: us-east-1].
+    #[arg(long, env = "MILLRACE_BACKUP_REGION")]
+    backup_region: Option<String>,
+    /// File with the bucket's credentials, instead of MILLRACE_BACKUP_ACCESS_KEY_ID and
+    /// MILLRACE_BACKUP_SECRET_ACCESS_KEY.
+    #[arg(long, env = "MILLRACE_BACKUP_CREDENTIALS_FILE")]
+    backup_credentials_file: Option<PathBuf>,
+    /// The nodes' --tier-url. Required if there are tiered blocks.
+    #[arg(long, env = "MILLRACE_TIER_URL")]
+    tier_url: Option<String>,
+    /// The nodes' --tier-region.
+    #[arg(long, env = "MILLRACE_TIER_REGION")]
+    tier_region: Option<String>,
+    /// The nodes' --tier-credentials-file.
+    #[arg(long, env = "MILLRACE_TIER_CREDENTIALS_FILE")]
+    tier_credentials_file: Option<PathBuf>,
+    /// `host:port` of any node's peer listener, or several with commas between them.
+    #[arg(long, env = "MILLRACE_SERVER", default_value = "127.0.0.1:4567")]
+    server: String,
+    #[command(flatten)]
+    proof: OperatorTls,
+}
+
+/// The bucket of a cluster's tiered blocks.
+struct Tier(Option<Storage>);
+
+impl Tier {
+    fn open(env: &Env, flags: &Shared) -> anyhow::Result<Tier> {
+        let (region, file) = (
+            flags.tier_region.as_deref(),
+            flags.tier_credentials_file.as_deref(),
+        );
+        let open = |url| Storage::bucket(env, "tier", url, region, file);
+        Ok(Tier(flags.tier_url.as_deref().map(open).transpose()?))
+    }
+
+    fn storage(&self) -> anyhow::Result<&Storage> {
+        self.0
+            .as_ref()
+            .context("there are tiered blocks; pass the nodes' --tier-url")
+    }
+
+    fn key(cluster: &str, group: u64, object: &str) -> String {
+        format!("{cluster}/{group:020}/{object}")
+    }
+}
+
+/// Shows the groups that are `left` and the bytes copied, until `work` ends.
+async fn with_progress<T>(
+    left: impl Fn() -> usize,
+    pace: &Throttle,
+    work: impl Future<Output = T>,
+) -> T {
+    let (mut progress, mut work) = (Progress::delayed(), Box::pin(work));
+    loop {
+        if let Ok(result) = tokio::time::timeout(Duration::from_millis(200), &mut work).await {
+            progress.done();
+            return result;
+        }
+        let what = format!("groups, {} copied", HumanBytes(pace.passed()));
+        progress.left(left() as u64, &what);
+    }
+}

@@ -1,0 +1,262 @@
+//! `millrace restore`: adds a backup's resources to an empty catalog, and writes every replica.
+//!
+//! The catalog places the groups. No replica opens before all are written, so an interrupted
+//! restore harms nothing. The next one skips the replicas that are complete.
+
+use std::cell::Cell;
+use std::collections::BTreeMap;
+
+use anyhow::{Context, ensure};
+use bytes::Bytes;
+use clap::Args;
+use futures::future::try_join_all;
+use futures::{StreamExt, TryStreamExt, stream};
+use indicatif::HumanBytes;
+use node_cluster::admin::backup::pb::{Manifest, SavedGroup};
+use prost::Message;
+use raft::command::catalog::{ResourceRecord, Restore, RestoreStage};
+use raft::env::Env;
+use raft::group::epoch;
+use raft::machine::MessageRow;
+use raft::machine::row::number_in_key;
+use raft::peers::Throttle;
+use raft::types::GroupId;
+
+use super::nodes::{Nodes, retry};
+use super::numbers::Numbers;
+use super::repository::{Access, Batch, Repository, manifest_key, objects_of_group};
+use super::{GROUPS_AT_ONCE, Shared, Tier, with_progress};
+
+/// The most records in one command to the catalog.
+const RECORDS_MAX: usize = 256;
+
+/// Flags of `restore`.
+#[derive(Args, Debug)]
+pub struct RestoreFlags {
+    /// The backup's name [default: the newest].
+    #[arg(long, value_name = "NAME")]
+    backup: Option<String>,
+    /// Only list the backups. Needs no cluster.
+    #[arg(long, conflicts_with_all = ["backup", "check"])]
+    list: bool,
+    /// Only read the backup and check its digests. Needs no cluster.
+    #[arg(long)]
+    check: bool,
+    #[command(flatten)]
+    shared: Shared,
+}
+
+pub(crate) async fn restore(env: &Env, flags: RestoreFlags) -> anyhow::Result<()> {
+    let shared = &flags.shared;
+    let repository = Repository::open(env, shared, Access::Read).await?;
+    let mut names = repository.names().await?;
+    if flags.list {
+        for name in names {
+            match repository.manifest(&manifest_key(&name)).await {
+                Ok(manifest) => println!("{name}  {}", summary(&manifest)),
+                Err(error) => println!("{name}  {error:#}"),
+            }
+        }
+        return Ok(());
+    }
+    let name = flags
+        .backup
+        .or(names.pop())
+        .context("there is no complete backup")?;
+    let manifest = repository.manifest(&manifest_key(&name)).await?;
+    ensure!(
+        manifest.level <= env.level.0,
+        "{name} needs a newer version of Millrace"
+    );
+    eprintln!("Reading backup {name}: {}", summary(&manifest));
+    let source = Source {
+        repository,
+        manifest,
+        tier: Tier::open(env, shared)?,
+        pace: Throttle::new(shared.bytes_per_second),
+    };
+    if flags.check {
+        source.check().await?;
+        println!("Backup {name} is intact: {}.", HumanBytes(source.pace.passed()));
+        return Ok(());
+    }
+    let nodes = Nodes::connect(shared.proof.bring(env)?, &shared.server).await?;
+    source.restore(env, &nodes, &name).await?;
+    println!(
+        "Restored backup {name}: {} copied.",
+        HumanBytes(source.pace.passed())
+    );
+    println!("Writes, expiry and deliveries are held until you run `millrace cluster resume`.");
+    Ok(())
+}
+
+/// Ends the hold of a restored cluster.
+pub(crate) async fn resume(env: &Env, server: &str) -> anyhow::Result<()> {
+    let mut command = Restore::default();
+    command.set_stage(RestoreStage::Resumed);
+    let nodes = Nodes::connect(env.clone(), server).await?;
+    nodes
+        .require_level(raft::feature_level::Level::SEVENTEEN.0)
+        .await?;
+    enter(&nodes, &command).await
+}
+
+/// Returns when the reachable nodes are in the command's stage: they catch up before they answer.
+async fn enter(nodes: &Nodes, command: &Restore) -> anyhow::Result<()> {
+    nodes.advance(command).await?;
+    nodes.describe_all(&nodes.about.members, GroupId::CATALOG.0).await;
+    Ok(())
+}
+
+fn summary(manifest: &Manifest) -> String {
+    let all = format!("cluster {}, {} groups", manifest.cluster, manifest.groups.len());
+    match manifest.only.is_empty() {
+        true => all,
+        false => format!("{all}, only {}", manifest.only.join(" ")),
+    }
+}
+
+/// A backup that is being read.
+struct Source {
+    repository: Repository,
+    manifest: Manifest,
+    tier: Tier,
+    pace: Throttle,
+}
+
+impl Source {
+    async fn check(&self) -> anyhow::Result<()> {
+        self.records().await?;
+        self.each_group(async |_, saved| {
+            for name in objects_of_group(saved) {
+                self.pace.pass(self.repository.get(name).await?.len()).await;
+            }
+            Ok(())
+        })
+        .await
+    }
+
+    async fn restore(&self, env: &Env, nodes: &Nodes, name: &str) -> anyhow::Result<()> {
+        let groups = || self.manifest.groups.values();
+        if groups().any(|group| !group.tiered.is_empty()) {
+            self.tier.storage()?;
+        }
+        let records = self.records().await?;
+        nodes.require_level(self.manifest.level).await?;
+        let mut command = Restore {
+            stage: RestoreStage::Loading.into(),
+            backup: name.to_owned(),
+            epoch: epoch::of_term(groups().map(|group| group.term).max().unwrap_or(0)) + 1,
+            next_group: self.manifest.next_group,
+            version: self.manifest.version,
+            ..Restore::default()
+        };
+        nodes.advance(&command).await?;
+        for some in records.iter().flat_map(|records| records.chunks(RECORDS_MAX)) {
+            command.resources = some.to_vec();
+            nodes.advance(&command).await?;
+        }
+        self.each_group(async |id, saved| {
+            retry(async || self.write(nodes, id, saved, env.random.next_u64()).await).await
+        })
+        .await?;
+        command.resources.clear();
+        command.set_stage(RestoreStage::Held);
+        enter(nodes, &command).await
+    }
+
+    /// The catalog's records, object by object.
+    async fn records(&self) -> anyhow::Result<Vec<Vec<ResourceRecord>>> {
+        let mut all = Vec::new();
+        for name in &self.manifest.resources {
+            let rows = self.repository.rows(name).await?.into_iter();
+            let records = rows.map(|(_, value)| ResourceRecord::decode(value));
+            all.push(records.collect::<Result<_, _>>()?);
+        }
+        Ok(all)
+    }
+
+    async fn each_group(
+        &self,
+        work: impl AsyncFn(u64, &SavedGroup) -> anyhow::Result<()>,
+    ) -> anyhow::Result<()> {
+        let (left, work) = (&Cell::new(self.manifest.groups.len()), &work);
+        let each = stream::iter(&self.manifest.groups).map(|(id, saved)| async move {
+            work(*id, saved).await.context(GroupId(*id))?;
+            left.set(left.get() - 1);
+            anyhow::Ok(())
+        });
+        let all = each.buffer_unordered(GROUPS_AT_ONCE).try_collect();
+        with_progress(|| left.get(), &self.pace, all).await
+    }
+
+    /// Writes those replicas of a group that are not complete.
+    async fn write(
+        &self,
+        nodes: &Nodes,
+        id: u64,
+        saved: &SavedGroup,
+        transfer: u64,
+    ) -> anyhow::Result<()> {
+        let mut targets = Vec::new();
+        for node in nodes.members(id).await? {
+            if !nodes.describe(&node, id).await?.is_restored {
+                targets.push(node);
+            }
+        }
+        if targets.is_empty() {
+            return Ok(());
+        }
+        self.write_tiered(&nodes.about.cluster, id, saved).await?;
+        let (mut batch, mut number) = (Batch::default(), 0);
+        let mut send = async |batch: &mut Batch, header: Option<Bytes>| {
+            if batch.is_full() || header.is_some() {
+                let mut chunk = batch.take();
+                (chunk.snapshot_id, chunk.number, chunk.header) = (transfer, number, header);
+                number += 1;
+                let chunk = Bytes::from(chunk.encode_to_vec());
+                self.pace.pass(chunk.len()).await;
+                try_join_all(targets.iter().map(|node| nodes.write(node, id, chunk.clone())))
+                    .await?;
+            }
+            anyhow::Ok(())
+        };
+        let mut rows = BTreeMap::new();
+        for name in &saved.rows {
+            rows.extend(self.repository.rows(name).await?);
+        }
+        for pack in &saved.packs {
+            let mut live = Numbers::default();
+            live.add(&pack.bounds);
+            for (key, value) in self.repository.rows(&pack.digest).await? {
+                if live.contains(number_in_key(&key)?) {
+                    let history = rows.remove(&key).unwrap_or_default();
+                    let value = MessageRow::from_encoded(value)?.with_history(history)?.encode();
+                    // A slice would keep the whole pack in memory.
+                    batch.push(Bytes::copy_from_slice(&key), value);
+                    send(&mut batch, None).await?;
+                }
+            }
+        }
+        for (key, value) in rows {
+            batch.push(key, value);
+            send(&mut batch, None).await?;
+        }
+        send(&mut batch, Some(saved.header.clone())).await
+    }
+
+    /// Gives the new cluster its own tiered objects, so that it never touches the old cluster's.
+    async fn write_tiered(&self, cluster: &str, id: u64, saved: &SavedGroup) -> anyhow::Result<()> {
+        if saved.tiered.is_empty() {
+            return Ok(());
+        }
+        let storage = self.tier.storage()?;
+        let present = storage.list(&Tier::key(cluster, id, "")).await?;
+        for (name, digest) in saved.tiered.iter().filter(|(name, _)| !present.contains(*name)) {
+            let bytes = self.repository.get(digest).await?;
+            self.pace.pass(bytes.len()).await;
+            storage.put(&Tier::key(cluster, id, name), bytes).await?;
+        }
+        Ok(())
+    }
+}
