@@ -22,7 +22,7 @@ struct Replica {
     machine: Machine,
     store: BlobStore,
     now_ms: u64,
-    _directory: tempfile::TempDir,
+    directory: tempfile::TempDir,
 }
 
 impl Replica {
@@ -38,7 +38,7 @@ impl Replica {
             machine: Machine::new(MachineKind::Queue),
             store: BlobStore::open(rows, Arc::new(StdDisk), directory.path(), options).unwrap(),
             now_ms: 1_000,
-            _directory: directory,
+            directory,
         };
         let settings = Configure {
             version: 1,
@@ -199,6 +199,25 @@ fn an_idle_backlog_drops_its_replies_and_then_its_messages() {
         replica.tick();
     }
     assert!(replica.queue().wants_checkpoint() && replica.machine.memory_bytes() == 0);
+}
+
+#[test]
+fn a_load_reads_only_the_last_list_of_a_file() {
+    let mut replica = Replica::new(false, 17);
+    for batch in 0..300 {
+        replica.apply(None, send(batch, "", true));
+    }
+    replica.checkpoint();
+    replica.now_ms += 20_000;
+    replica.tick();
+    replica.checkpoint();
+    let mut files = std::fs::read_dir(replica.directory.path().join("7")).unwrap();
+    let path = files.next().unwrap().unwrap().path();
+    let mut bytes = std::fs::read(&path).unwrap();
+    bytes[1_000..200_000].fill(0);
+    std::fs::write(path, bytes).unwrap();
+    replica.restart();
+    assert_eq!(replica.queue().cold_count(), 3_000);
 }
 
 #[test]

@@ -28,8 +28,7 @@ pub(super) struct Entry {
     pub(super) with_row: Bits,
     /// Whether it is a run of blocks (`runs.rs`).
     pub(super) is_run: bool,
-    /// The encoded summary of its list, on its way to or from its row. Only a chunk's first row has
-    /// it, so that the index need not keep it.
+    /// The encoded summary of its list, on its way to or from its row. The index does not keep it.
     pub(super) summary: Bytes,
     /// Whether its row has to be written again.
     pub(super) changed: bool,
@@ -92,6 +91,11 @@ impl Chunks {
         let (first, entry) = self.by_first.range_mut(..=sequence).next_back()?;
         let number = sequence - first;
         entry.live.has(number).then_some((*first, entry))
+    }
+
+    /// The chunks whose rows have to be written again.
+    pub(super) fn changed(&mut self) -> impl Iterator<Item = &mut Entry> {
+        self.by_first.values_mut().filter(|entry| entry.changed)
     }
 
     /// Removes empty chunks. Returns the keys of their rows, and the rows of changed chunks.

@@ -59,6 +59,7 @@ impl BlobIndex {
             }
         }
         self.sync()?;
+        self.summarise();
         let (deletes, puts) = self.chunks.take_changes(self.has_points);
         if !rows.clear {
             rows.deletes.extend(deletes);

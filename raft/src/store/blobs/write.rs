@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use bytes::Bytes;
 use prost::Message as _;
 
 use super::chunks::Entry;
@@ -91,7 +90,6 @@ impl BlobIndex {
         let entry = Entry {
             live,
             with_row,
-            summary: self.summary(&list),
             ..last.append_list(&list, messages.len() as u64)?
         };
         self.chunks.insert(first, entry);
@@ -99,14 +97,21 @@ impl BlobIndex {
         Ok(placed)
     }
 
-    /// The summary for a chunk's row, which spares a load the list. Empty if it would be large.
-    fn summary(&self, list: &[u8]) -> Bytes {
-        let summary = (!self.has_blocks).then(|| ChunkSummary::of_list(&list.to_vec().into()));
-        let encoded = summary
-            .and_then(Result::ok)
-            .map(|summary| summary.encode_to_vec());
-        let small = encoded.filter(|encoded| encoded.len() <= SUMMARY_BYTES_MAX);
-        small.unwrap_or_default().into()
+    /// Adds summaries to the rows of untouched chunks, which spares a load their lists.
+    pub(super) fn summarise(&mut self) {
+        if self.has_blocks || self.has_points {
+            return;
+        }
+        for entry in self.chunks.changed() {
+            if entry.live.count() == entry.payloads
+                && entry.with_row.count() == 0
+                && let Ok(list) = read_list(&*self.open[&entry.file], entry)
+                && let Ok(summary) = ChunkSummary::of_list(&list)
+                && summary.encoded_len() <= SUMMARY_BYTES_MAX
+            {
+                entry.summary = summary.encode_to_vec().into();
+            }
+        }
     }
 
     /// Moves the live payloads out of nearly empty files. Chunks are not merged, because they could
