@@ -7,6 +7,9 @@ use crate::base::message::{MessageState, Turn};
 use crate::base::payload::Payload;
 use crate::feature_level::Level;
 
+/// The estimated memory of a message group, without its messages.
+const GROUP_BYTES: u64 = 300;
+
 /// The ready messages, in delivery order.
 pub(super) enum DeliveryOrder {
     /// Ready messages.
@@ -23,6 +26,15 @@ impl DeliveryOrder {
         };
         order.set_level(level);
         order
+    }
+
+    /// The approximate memory of the message groups.
+    pub(super) fn group_bytes(&self) -> u64 {
+        let groups = match self {
+            DeliveryOrder::Standard(ready) => ready.tenants(),
+            DeliveryOrder::Fifo(groups) => groups.len(),
+        };
+        groups as u64 * GROUP_BYTES
     }
 
     /// Sets the feature level.

@@ -47,6 +47,11 @@ impl Ready {
         self.alone.len() + self.tenants.as_ref().map_or(0, |tenants| tenants.ready())
     }
 
+    /// How many tenants have messages.
+    pub(super) fn tenants(&self) -> usize {
+        self.tenants.as_ref().map_or(0, |tenants| tenants.by_name.len())
+    }
+
     /// A message arrived or returned.
     pub(super) fn arrived(&mut self, payload: &Payload, sequence: u64, state: MessageState) {
         if !payload.group().is_empty() {

@@ -55,6 +55,10 @@ impl MessageGroup {
 }
 
 impl MessageGroups {
+    pub(super) fn len(&self) -> usize {
+        self.by_name.len()
+    }
+
     /// A group that has messages.
     pub(super) fn get(&self, name: &str) -> Option<&MessageGroup> {
         self.by_name.get(name)

@@ -104,7 +104,7 @@ impl Backlog {
 
     pub(super) fn memory_bytes(&self) -> u64 {
         let (cold, cold_bytes) = self.messages.cold();
-        self.memory_bytes - cold * OVERHEAD_BYTES + cold_bytes
+        self.memory_bytes - cold * OVERHEAD_BYTES + cold_bytes + self.order.group_bytes()
     }
 
     /// The number of cold messages.
