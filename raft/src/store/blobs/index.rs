@@ -13,7 +13,7 @@ use super::{BlobOptions, Loaded, files};
 use crate::env::DiskFile;
 use crate::env::encryption::Cipher;
 use crate::machine::row::number_in_key;
-use crate::machine::{Chunk, ChunkSummary, Run, Stored, tables};
+use crate::machine::{Chunk, ChunkSummary, LoadError, Run, Stored, tables};
 use crate::store::{Checkpoint, StoreError};
 use crate::types::GroupId;
 
@@ -70,7 +70,6 @@ impl BlobIndex {
         mut self,
         checkpoint: Checkpoint,
     ) -> Result<(BlobIndex, Loaded), StoreError> {
-        let wrong = |error: crate::machine::LoadError| StoreError::Unreadable(error.to_string());
         let mut rows = Vec::new();
         let mut of_messages = Vec::new();
         let mut summaries = BTreeMap::new();
@@ -105,6 +104,28 @@ impl BlobIndex {
             let file = files::open(&self.files, &self.cipher, &self.directory, number)?;
             self.open.insert(number, file);
         }
+        let chunks = self.load_chunks(summaries, histories)?;
+        let newest = chunks
+            .last()
+            .and_then(|chunk| Some(chunk.first + chunk.live.iter().last()? + 1));
+        self.end = self.end.max(newest.unwrap_or(0));
+        let header = checkpoint.header;
+        Ok((
+            self,
+            Loaded {
+                header,
+                rows,
+                chunks,
+            },
+        ))
+    }
+
+    /// The chunks for a machine. Both maps are by a chunk's first sequence.
+    fn load_chunks(
+        &mut self,
+        mut summaries: BTreeMap<u64, Bytes>,
+        mut histories: BTreeMap<u64, BTreeMap<u64, Bytes>>,
+    ) -> Result<Vec<Chunk>, StoreError> {
         // One list of each file is read in any case, which detects a file that was cut short.
         let lasts = self.chunks.iter().map(|(first, entry)| (entry.file, first));
         for first in BTreeMap::from_iter(lasts).values() {
@@ -138,19 +159,7 @@ impl BlobIndex {
                 histories: histories.remove(&first).unwrap_or_default(),
             });
         }
-        let newest = chunks
-            .last()
-            .and_then(|chunk| Some(chunk.first + chunk.live.iter().last()? + 1));
-        self.end = self.end.max(newest.unwrap_or(0));
-        let header = checkpoint.header;
-        Ok((
-            self,
-            Loaded {
-                header,
-                rows,
-                chunks,
-            },
-        ))
+        Ok(chunks)
     }
 
     /// Removes empty files, once the rows are written.
@@ -179,6 +188,10 @@ impl BlobIndex {
         }
         Ok(())
     }
+}
+
+fn wrong(error: LoadError) -> StoreError {
+    StoreError::Unreadable(error.to_string())
 }
 
 pub(super) fn read_list(file: &dyn DiskFile, entry: &Entry) -> Result<Bytes, StoreError> {
