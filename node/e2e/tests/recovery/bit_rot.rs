@@ -30,17 +30,9 @@ fn flipped_bits_on_all_encrypted_nodes_are_repaired() {
 fn survive_flipped_bits(is_encrypted: bool) {
     let is_full = std::env::var_os("MILLRACE_TEST_FULL").is_some();
     let (records, flips) = if is_full { (256, 30) } else { (6, 2) };
-    let mut cluster = describe(is_encrypted);
-    // Plain blocks stay in the log's segments from level 17 on. Only a long run gets those out of
-    // the log, which must be intact for a start.
+    // From 4 MiB on, plain blocks stay in the log's segments.
     let in_segments = is_full && !is_encrypted;
-    for node in NODES.into_iter().filter(|_| !is_full && !is_encrypted) {
-        cluster.set_flag(node, "--level-max", Some("16"));
-    }
-    cluster.restart(&NODES);
-    if in_segments {
-        NODES.into_iter().for_each(|node| cluster.await_level(node));
-    }
+    let mut cluster = start(is_encrypted);
     create_stream(cluster.addresses()[0], 1);
     for number in 0..records {
         let put = json!({"StreamName": STREAM, "PartitionKey": "key", "Data": data(number)});
@@ -98,7 +90,7 @@ fn survive_flipped_bits(is_encrypted: bool) {
     println!("{records} records; repairs by reads: {by_reads:?}, by the scrubber: {by_scrubber:?}");
 }
 
-fn describe(is_encrypted: bool) -> Cluster {
+fn start(is_encrypted: bool) -> Cluster {
     let mut cluster = Cluster::describe_only(3);
     cluster.set_environment(&[("MILLRACE_UNLIMITED_SHARDS", "true")]);
     for node in NODES {
@@ -111,6 +103,8 @@ fn describe(is_encrypted: bool) -> Cluster {
             cluster.set_flag(node, "--master-key-file", file.to_str());
         }
     }
+    cluster.restart(&NODES);
+    NODES.into_iter().for_each(|node| cluster.await_level(node));
     cluster
 }
 
