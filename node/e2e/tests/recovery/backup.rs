@@ -1,6 +1,7 @@
 //! `millrace backup` and `millrace restore`. `chaos run --restore` runs them under load.
 
 use std::fs;
+use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
 use aws_sdk_sqs::types::QueueAttributeName;
@@ -46,6 +47,42 @@ fn bytes(place: &Path) -> u64 {
     objects(place).iter().map(|(bytes, _)| bytes).sum()
 }
 
+fn add_topic_and_stream(node: SocketAddr) {
+    sns(node, "CreateTopic", "Name=news");
+    let queue = "Protocol=sqs&Endpoint=arn:aws:sqs:us-east-1:000000000000:readers";
+    sns(node, "Subscribe", &format!("{TOPIC}&{queue}"));
+    kinesis(
+        node,
+        "CreateStream",
+        &json!({"StreamName": "clicks", "ShardCount": 1}),
+    );
+    let record = json!({"StreamName": "clicks", "PartitionKey": "k", "Data": "eA=="});
+    kinesis(node, "PutRecord", &record);
+}
+
+/// It is five days later, so everything is older than its retention.
+fn restore_at_the_second_attempt(place: &Path) -> Cluster {
+    let mut new = Cluster::describe_only(3);
+    for node in 0..3 {
+        new.shift_clock(node, 5 * DAY_MS);
+        new.set_flag(node, "--await-restore", Some("true"));
+    }
+    new.restart(&[0, 1, 2]);
+    let (_, pack) = objects(place).pop().unwrap();
+    let intact = fs::read(&pack).unwrap();
+    fs::write(&pack, [&intact[..999], b"y", &intact[1_000..]].concat()).unwrap();
+    fails(run(&new, place, &["restore", "--check"]), "is damaged");
+    fails(run(&new, place, &["restore"]), "is damaged");
+    fails(new.operate(0, &["resume"]), "not finished");
+    fails(run(&new, place, &["backup"]), "waiting for a restore");
+    fs::write(&pack, intact).unwrap();
+    new.kill(1);
+    new.restart(&[1]);
+    run(&new, place, &["restore"]).unwrap();
+    fails(run(&new, place, &["restore"]), "already restored");
+    new
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn an_old_backup_is_restored_after_a_failed_attempt_and_held_until_it_is_resumed() {
     let mut old = Cluster::start(1);
@@ -58,16 +95,7 @@ async fn an_old_backup_is_restored_after_a_failed_attempt_and_held_until_it_is_r
     let expiring = create(&sqs, "expiring", 0).await;
     send_each(&sqs, &expiring, ["old".to_owned()].into_iter()).await;
     let readers = create(&sqs, "readers", 30).await;
-    sns(node, "CreateTopic", "Name=news");
-    let queue = "Protocol=sqs&Endpoint=arn:aws:sqs:us-east-1:000000000000:readers";
-    sns(node, "Subscribe", &format!("{TOPIC}&{queue}"));
-    kinesis(
-        node,
-        "CreateStream",
-        &json!({"StreamName": "clicks", "ShardCount": 1}),
-    );
-    let record = json!({"StreamName": "clicks", "PartitionKey": "k", "Data": "eA=="});
-    kinesis(node, "PutRecord", &record);
+    add_topic_and_stream(node);
     run(&old, place, &["backup"]).unwrap();
     let first = bytes(place);
 
@@ -88,26 +116,7 @@ async fn an_old_backup_is_restored_after_a_failed_attempt_and_held_until_it_is_r
     fails(run(&old, place, &["restore"]), "not empty");
     old.kill(0);
 
-    // Five days later, everything is older than its retention.
-    let mut new = Cluster::describe_only(3);
-    for node in 0..3 {
-        new.shift_clock(node, 5 * DAY_MS);
-        new.set_flag(node, "--await-restore", Some("true"));
-    }
-    new.restart(&[0, 1, 2]);
-    let (_, pack) = objects(place).pop().unwrap();
-    let intact = fs::read(&pack).unwrap();
-    fs::write(&pack, [&intact[..999], b"y", &intact[1_000..]].concat()).unwrap();
-    fails(run(&new, place, &["restore", "--check"]), "is damaged");
-    fails(run(&new, place, &["restore"]), "is damaged");
-    fails(new.operate(0, &["resume"]), "not finished");
-    fails(run(&new, place, &["backup"]), "waiting for a restore");
-    fs::write(&pack, intact).unwrap();
-    new.kill(1);
-    new.restart(&[1]);
-    run(&new, place, &["restore"]).unwrap();
-    fails(run(&new, place, &["restore"]), "already restored");
-
+    let mut new = restore_at_the_second_attempt(place);
     // The hold needs neither the flag nor the processes. Any majority has the data.
     for node in 0..3 {
         new.kill(node);
