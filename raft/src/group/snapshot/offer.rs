@@ -141,10 +141,7 @@ impl Group {
         {
             return Err(Status::aborted("there is a newer leader"));
         }
-        if meta
-            .last_log_id
-            .as_ref()
-            .is_none_or(|last| last.index < offer.applied)
+        if meta.last_log_id.is_none_or(|last| last.index < offer.applied)
         {
             return Err(Status::aborted("the snapshot is older than the one offered"));
         }

@@ -61,13 +61,18 @@ impl Group {
         if sender.sealed().is_some_and(falls_short) {
             return Err(begin_anew("the snapshot is older than requested"));
         }
+        self.chunk_of(&sender, request.number).await
+    }
+
+    /// Makes the next chunk of a transfer, or repeats its last one.
+    async fn chunk_of(&self, sender: &SnapshotSender, number: u64) -> Result<pb::SnapshotChunk, Status> {
         sender.touch();
         let mut progress = sender.progress.lock().await;
         let next = match &progress.last {
-            Some(last) if last.number == request.number => return Ok(last.clone()),
+            Some(last) if last.number == number => return Ok(last.clone()),
             last => last.as_ref().map_or(0, |last| last.number + 1),
         };
-        if request.number != next {
+        if number != next {
             return Err(begin_anew("the requested chunk is out of order"));
         }
         let mut chunk = pb::SnapshotChunk {
@@ -76,7 +81,7 @@ impl Group {
             ..Default::default()
         };
         if progress.drawn.is_empty() {
-            chunk.header = self.draw(&sender, &mut progress).await?;
+            chunk.header = self.draw(sender, &mut progress).await?;
         }
         let words = progress.first(self.deps.snapshots.chunk_bytes);
         let count = words.len();
