@@ -9,7 +9,7 @@ use openraft::errors::{NetworkError, StreamingError, Unreachable};
 use openraft::raft::SnapshotResponse;
 use openraft::{AnyError, Snapshot};
 use tokio::time::Instant;
-use tonic::Status;
+use tonic::{Code, Status};
 
 use super::download::{Download, Wanted};
 use super::fetch::Fetched;
@@ -59,12 +59,17 @@ pub(crate) async fn offer(
     let taken = tokio::select! {
         // A reply wins over a simultaneous timeout.
         biased;
-        taken = offer => taken.map_err(unreachable)?,
+        taken = offer => taken,
         () = silence(replica, to) => {
             let reason = "the node has stopped fetching the offered snapshot";
             return Err(unreachable(Status::deadline_exceeded(reason)));
         }
     };
+    if matches!(&taken, Err(status) if status.code() == Code::ResourceExhausted) {
+        replica.senders().note_no_room();
+        replica.note_update();
+    }
+    let taken = taken.map_err(unreachable)?;
     let theirs = wire::vote_from(taken.vote)
         .map_err(|e| StreamingError::Network(NetworkError::new(&AnyError::new(&e))))?;
     let senders = replica.senders();
@@ -94,6 +99,11 @@ async fn silence(replica: &Replica, to: NodeId) {
 }
 
 impl Group {
+    /// Whether a follower has recently had no room for this leader's snapshot.
+    pub fn is_too_large_for_a_follower(&self) -> bool {
+        self.replica.senders().found_no_room()
+    }
+
     /// Downloads and installs the snapshot that a leader offers.
     pub(crate) async fn take_snapshot(
         &self,
@@ -141,8 +151,7 @@ impl Group {
         {
             return Err(Status::aborted("there is a newer leader"));
         }
-        if meta.last_log_id.is_none_or(|last| last.index < offer.applied)
-        {
+        if meta.last_log_id.is_none_or(|last| last.index < offer.applied) {
             return Err(Status::aborted("the snapshot is older than the one offered"));
         }
         let snapshot = Snapshot {

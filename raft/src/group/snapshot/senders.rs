@@ -16,6 +16,8 @@ use crate::types::NodeId;
 
 /// A receiver's report that a follower is sending to it counts for this long.
 const ELSEWHERE_MAX: Duration = Duration::from_secs(20);
+/// A refusal for lack of room counts for this long, so the state stays small while it is sent.
+const NO_ROOM_MAX: Duration = Duration::from_secs(120);
 
 /// The running and recently finished transfers.
 #[derive(Default)]
@@ -23,6 +25,7 @@ pub(crate) struct SnapshotSenders {
     open: Mutex<Vec<Arc<SnapshotSender>>>,
     /// The time of each receiver's last such report.
     elsewhere: Mutex<BTreeMap<NodeId, Instant>>,
+    no_room: Mutex<Option<Instant>>,
 }
 
 impl SnapshotSenders {
@@ -75,6 +78,16 @@ impl SnapshotSenders {
             .lock()
             .get(&node)
             .is_some_and(|at| at.elapsed() < ELSEWHERE_MAX)
+    }
+
+    /// Notes that a follower had no room for an offered snapshot.
+    pub(crate) fn note_no_room(&self) {
+        *self.no_room.lock() = Some(Instant::now());
+    }
+
+    /// Whether that happened recently.
+    pub(crate) fn found_no_room(&self) -> bool {
+        self.no_room.lock().is_some_and(|at| at.elapsed() < NO_ROOM_MAX)
     }
 
     /// Drops a transfer that its receiver has ended.

@@ -65,7 +65,11 @@ impl Group {
     }
 
     /// Makes the next chunk of a transfer, or repeats its last one.
-    async fn chunk_of(&self, sender: &SnapshotSender, number: u64) -> Result<pb::SnapshotChunk, Status> {
+    async fn chunk_of(
+        &self,
+        sender: &SnapshotSender,
+        number: u64,
+    ) -> Result<pb::SnapshotChunk, Status> {
         sender.touch();
         let mut progress = sender.progress.lock().await;
         let next = match &progress.last {

@@ -117,6 +117,10 @@ async fn it_waits_for_room_for_what_it_lacks_and_gets_that_from_a_follower() {
     let third = &behind.nodes[2].groups;
     until("it does not wait", || third.snapshot_bytes_without_room() > 0).await;
     assert!(third.snapshot_bytes_without_room().abs_diff(MISSED_BYTES) < MISSED_BYTES / 10);
+    until("the leader is not told", || {
+        behind.groups[0].is_too_large_for_a_follower()
+    })
+    .await;
     third.shortages().set_snapshot_room(MISSED_BYTES * 12 / 10);
     behind.catches_up().await;
     assert!(

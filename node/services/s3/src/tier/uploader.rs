@@ -165,6 +165,10 @@ impl Uploader {
                 .flat_map(|record| &record.replicas);
             members.any(|node| shortages.lacks_room_for(NodeId(*node), group))
         });
+        // A follower frees its old blocks only after it has received the rest.
+        let open = self.groups().get(group);
+        let is_throttled =
+            is_throttled || open.is_some_and(|open| open.is_too_large_for_a_follower());
         if is_throttled || self.groups().is_pressed() {
             policy.local = Millis(0);
         }
