@@ -63,7 +63,6 @@ impl Opening<'_> {
         backpressure.open(&raft);
         let proposer = Proposer::start(raft.clone(), &backpressure, deps, prelude, thrifty);
         let now = deps.env.uptime.uptime();
-        let restart_lease_until = self.restart_lease_until(vote, now, lease);
         Ok(Group {
             id: self.id,
             kind: self.kind,
@@ -72,7 +71,7 @@ impl Opening<'_> {
             acks,
             repair,
             backpressure,
-            restart_lease_until,
+            restart_lease_until: self.restart_lease_until(vote, now, lease),
             grant: leases.grant.clone(),
             heard_ms: AtomicU64::new(now.as_millis() as u64),
             has_heard: AtomicBool::new(false),

@@ -22,6 +22,8 @@ use super::{Tier, is_first_member, key, parse_key, prefix};
 const INTERVAL_MIN: Duration = Duration::from_secs(1);
 const INTERVAL_MAX: Duration = Duration::from_secs(60 * 60);
 const TIMEOUT: Duration = Duration::from_secs(10);
+/// Failed deletions that a pass skips before it gives up.
+const FAILURES_MAX: usize = 20;
 /// Dead objects that a node remembers. Others wait until these are deleted.
 const DEAD_MAX: usize = 250_000;
 /// The objects of one group that a pass examines, oldest first.
@@ -68,15 +70,19 @@ impl Sweep for Cleaner {
 
 impl Cleaner {
     async fn delete(&self, findings: &mut Findings) -> Result<(), String> {
-        let dead = findings.dead.iter();
+        let (dead, mut errors) = (findings.dead.iter(), Vec::<String>::new());
         let due = dead.filter(|(_, since)| since.elapsed() >= self.tier.config.delete_after);
         for (group, object) in Vec::from_iter(due.map(|(name, _)| *name)) {
-            // If the store fails, the object is found again, and does not block the others.
-            findings.dead.remove(&(group, object));
-            self.tier.folder.delete(&key(group, object)).await?;
-            self.tier.totals.deletions.succeed(1);
+            match self.tier.folder.delete(&key(group, object)).await {
+                Ok(()) => {
+                    findings.dead.remove(&(group, object));
+                    self.tier.totals.deletions.succeed(1);
+                }
+                Err(error) if errors.len() < FAILURES_MAX => errors.push(error),
+                Err(_) => break,
+            }
         }
-        Ok(())
+        errors.pop().map_or(Ok(()), Err)
     }
 
     async fn list(&self, findings: &mut Findings) -> Result<(), String> {

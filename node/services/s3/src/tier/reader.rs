@@ -1,7 +1,7 @@
 //! Reads ranges of objects through a cache of pages. It takes no slot of the pool for disk reads.
 //!
-//! Each page is fetched by its own task. So readers share a fetch, and a reader that timed out finds
-//! the page when it retries.
+//! Each page is fetched by its own task. So readers share a fetch, and a reader that timed out
+//! finds the page when it retries.
 
 use std::collections::BTreeMap;
 use std::ops::Range;

@@ -172,6 +172,13 @@ impl Uploader {
         if is_throttled || self.groups().is_pressed() {
             policy.local = Millis(0);
         }
+        // This looks only at the oldest block, which is usually too young.
+        if !is_due(&Policy {
+            object_bytes: 1,
+            ..policy
+        }) {
+            return None;
+        }
         let object_bytes = policy.object_bytes.div_ceil(URGENT_DIVISOR);
         if is_throttled
             && is_due(&Policy {
