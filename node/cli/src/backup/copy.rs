@@ -11,7 +11,7 @@ use anyhow::{Context, ensure};
 use bytes::Bytes;
 use node_cluster::admin::backup::pb::{Manifest, Pack, SavedGroup};
 use prost::Message;
-use raft::feature_level::Level;
+use raft::env::Env;
 use raft::group::LastEntry;
 use raft::machine::row::number_in_key;
 use raft::machine::{Machine, MachineKind, MessageRow, tables, tier};
@@ -37,8 +37,7 @@ pub(super) struct Copier {
     pub(super) repository: Repository,
     pub(super) tier: Tier,
     pub(super) pace: Throttle,
-    /// The highest level that this program knows.
-    pub(super) level: Level,
+    pub(super) env: Env,
     /// The latest copy of each group, which may be incomplete.
     pub(super) known: RefCell<Manifest>,
     /// When `known` was last stored.
@@ -103,7 +102,7 @@ impl Copier {
             (!bounds.is_empty()).then_some(HeldPayloads { as_of, bounds })
         });
         let mut request = SnapshotRequest {
-            level: self.level.0,
+            level: self.env.level.0,
             held,
             ..SnapshotRequest::default()
         };
@@ -132,7 +131,7 @@ impl Copier {
         drop(self.nodes.read(leader, group, &request).await);
         self.store_pack(group, &mut incoming).await?;
         // The leader may have applied more since its last cut.
-        let last = LastEntry::of_header(&header, self.level).context("an invalid header")?;
+        let last = LastEntry::of_header(&header, self.env.level).context("an invalid header")?;
         self.saved(group, |it| {
             (it.term, it.index) = (last.term, last.index);
             it.packs.retain_mut(|pack| {
@@ -169,6 +168,8 @@ impl Copier {
                 let key = Tier::key(&self.nodes.about.cluster, group, &name);
                 let bytes = self.tier.storage()?.get(&key).await?;
                 let bytes = bytes.with_context(|| format!("--tier-url has no object {key}"))?;
+                let is_whole = node_s3::is_whole_object(&self.env, &object, &bytes);
+                ensure!(is_whole, "the tiered object {key} is damaged");
                 self.pass(bytes.len()).await?;
                 let digest = self.repository.put(bytes.into()).await?;
                 self.saved(group, |it| it.tiered.insert(name.clone(), digest));

@@ -176,7 +176,7 @@ impl Repository {
     }
 
     /// Keeps the backup `newest` and `keep - 1` others of its cluster and selection. Then deletes
-    /// the objects among `candidates` that no backup needs.
+    /// the objects among `candidates` that no backup needs. If a manifest is unreadable, all stays.
     pub(super) async fn prune(
         &self,
         newest: &str,
@@ -184,18 +184,21 @@ impl Repository {
         mut candidates: BTreeSet<String>,
     ) -> anyhow::Result<()> {
         let own = self.manifest(&manifest_key(newest)).await?;
-        let mut count = 1;
+        let (mut count, mut old) = (1, Vec::new());
         for name in self.names().await?.iter().rev() {
             let other = self.manifest(&manifest_key(name)).await?;
             let counts = name != newest && other.cluster == own.cluster && other.only == own.only;
             count += usize::from(counts);
             if counts && count > keep {
-                self.storage.delete(&manifest_key(name)).await?;
+                old.push(manifest_key(name));
                 continue;
             }
             for needed in objects_of(&other) {
                 candidates.remove(needed);
             }
+        }
+        for key in old {
+            self.storage.delete(&key).await?;
         }
         for name in candidates.intersection(&self.objects().await?) {
             self.storage.delete(&format!("data/{name}")).await?;

@@ -4,7 +4,7 @@
 //! restore harms nothing. The next one skips the replicas that are complete.
 
 use std::cell::Cell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context, ensure};
 use bytes::Bytes;
@@ -33,7 +33,7 @@ const RECORDS_MAX: usize = 256;
 /// Flags of `restore`.
 #[derive(Args, Debug)]
 pub struct RestoreFlags {
-    /// The backup's name [default: the newest].
+    /// The backup's name [default: the newest, if all are of one cluster and one --only].
     #[arg(long, value_name = "NAME")]
     backup: Option<String>,
     /// Only list the backups. Needs no cluster.
@@ -49,7 +49,7 @@ pub struct RestoreFlags {
 pub(crate) async fn restore(env: &Env, flags: RestoreFlags) -> anyhow::Result<()> {
     let shared = &flags.shared;
     let repository = Repository::open(env, shared, Access::Read).await?;
-    let mut names = repository.names().await?;
+    let names = repository.names().await?;
     if flags.list {
         for name in names {
             match repository.manifest(&manifest_key(&name)).await {
@@ -59,10 +59,10 @@ pub(crate) async fn restore(env: &Env, flags: RestoreFlags) -> anyhow::Result<()
         }
         return Ok(());
     }
-    let name = flags
-        .backup
-        .or(names.pop())
-        .context("there is no complete backup")?;
+    let name = match flags.backup {
+        Some(name) => name,
+        None => newest(&repository, names).await?,
+    };
     let manifest = repository.manifest(&manifest_key(&name)).await?;
     ensure!(
         manifest.level <= env.level.0,
@@ -88,6 +88,21 @@ pub(crate) async fn restore(env: &Env, flags: RestoreFlags) -> anyhow::Result<()
     );
     println!("Writes, expiry and deliveries are held until you run `millrace cluster resume`.");
     Ok(())
+}
+
+/// The newest backup must not be chosen if it may be a partial one, or that of an empty successor.
+async fn newest(repository: &Repository, mut names: Vec<String>) -> anyhow::Result<String> {
+    let mut kinds = BTreeSet::new();
+    for name in &names {
+        if let Ok(manifest) = repository.manifest(&manifest_key(name)).await {
+            kinds.insert((manifest.cluster, manifest.only));
+        }
+    }
+    ensure!(
+        kinds.len() <= 1,
+        "the backups differ in cluster or --only; see --list, and pass --backup"
+    );
+    names.pop().context("there is no complete backup")
 }
 
 /// Ends the hold of a restored cluster.

@@ -70,7 +70,7 @@ pub(crate) async fn backup(env: &Env, mut flags: BackupFlags) -> anyhow::Result<
         repository,
         tier,
         pace: Throttle::new(flags.shared.bytes_per_second),
-        level: env.level,
+        env: env.clone(),
         noted: Cell::new(Instant::now()),
     };
     let (rounds, stop) = (Rounds::default(), crate::stop_on_signal()?);
@@ -92,7 +92,10 @@ pub(crate) async fn backup(env: &Env, mut flags: BackupFlags) -> anyhow::Result<
     println!("Backup {name} is complete: {groups} groups, {bytes} copied.");
     if let Some(keep) = flags.keep {
         let pruned = repository.prune(&name, keep.get(), present).await;
-        pruned.context("cannot delete old backups")?;
+        // A scheduler would answer a failure with more backups.
+        if let Err(error) = pruned {
+            eprintln!("warning: old backups are kept until this is repaired or deleted: {error:#}");
+        }
     }
     Ok(())
 }

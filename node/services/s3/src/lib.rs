@@ -31,6 +31,7 @@ use metrics::TRANSFER_SLOTS;
 pub use objects::Objects;
 pub use outline::buckets_of;
 pub use store::{Directory, ObjectInfo, RemoteConfig, Store, StoreRequest, ask};
+pub use tier::is_whole_object;
 
 /// The service.
 pub struct S3 {

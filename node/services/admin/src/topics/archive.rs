@@ -37,7 +37,10 @@ pub(crate) async fn peek(context: &Context<'_>, peek: Peek) -> Result<Page, ApiE
     // This opens a parked topic, and returns once its leader has all acknowledged messages.
     let opened = backend.internal().subscriptions(log.group, List::default()).await;
     opened.map_err(|_| service_unavailable())?;
-    let kept_since_ms = backend.catalog.time().0.saturating_sub(archive_ms);
+    let kept_since_ms = match backend.env.clock.is_held() {
+        true => 0,
+        false => backend.catalog.time().0.saturating_sub(archive_ms),
+    };
     let question = ReadArchive {
         group: log.group.0,
         from: next,

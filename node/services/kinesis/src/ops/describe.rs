@@ -21,7 +21,7 @@ pub(super) async fn describe_stream(
 ) -> Result<DescribeStreamOutput> {
     let view = current_stream(context, &input.stream).await?;
     let state = state(&view, &input.stream);
-    let now = context.backend.catalog.time();
+    let now = expiry_time(context);
     let shards = shards(&view, input.after, now).map(|shard| shown(&view, shard));
     Ok(DescribeStreamOutput::new(&input, state, shards))
 }
@@ -47,7 +47,7 @@ pub(super) async fn list_shards(
     let view = current_stream(context, &input.stream).await?;
     input.check_created(view.record.created_ms)?;
     let now = context.backend.catalog.time();
-    let horizon = now.0.saturating_sub(view.retention().0);
+    let horizon = expiry_time(context).0.saturating_sub(view.retention().0);
     let horizon = horizon.max(view.record.created_ms);
     let openings = streams::openings(view.content());
     let is_listed = |shard: &&ShardRecord| {
@@ -55,7 +55,7 @@ pub(super) async fn list_shards(
         let filter = input.filter.as_ref();
         filter.is_none_or(|filter| filter.has(ShardId(shard.number), opening, horizon))
     };
-    let shards = shards(&view, input.after, now).filter(is_listed);
+    let shards = shards(&view, input.after, expiry_time(context)).filter(is_listed);
     let shards = shards.map(|shard| shown(&view, shard));
     ListShardsOutput::new(&input, shards, now.0)
 }
@@ -92,6 +92,14 @@ pub(super) async fn list_streams(
         });
         ListStreamsOutput::new(&input.page, streams, now.0)
     })
+}
+
+/// The time by which closed shards expire. None does while a restored cluster is held.
+pub(super) fn expiry_time(context: &Context<'_>) -> Millis {
+    match context.backend.env.clock.is_held() {
+        true => Millis(0),
+        false => context.backend.catalog.time(),
+    }
 }
 
 fn status(is_resharding: bool) -> StreamStatus {

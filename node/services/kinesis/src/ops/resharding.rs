@@ -30,6 +30,7 @@ pub(super) async fn split_shard(context: &Context<'_>, input: SplitShard) -> Res
             is_passing: false,
         };
         replace(
+            context,
             view,
             &input.stream,
             &[shard.number],
@@ -52,7 +53,7 @@ pub(super) async fn merge_shards(context: &Context<'_>, input: MergeShards) -> R
             is_passing: false,
         };
         let parents = [shard.number, adjacent.number];
-        replace(view, &input.stream, &parents, &[child], now)
+        replace(context, view, &input.stream, &parents, &[child], now)
     };
     change_stream(context, &input.stream, work_out)
         .await
@@ -79,7 +80,7 @@ pub(super) async fn update_shard_count(
         let ranges: Vec<HashRange> = open.iter().map(|shard| range_of(shard)).collect();
         let numbers: Vec<u32> = open.iter().map(|shard| shard.number).collect();
         let plan = scaling::plan(&ranges, input.request.target_shard_count as usize);
-        let mut change = replace(view, stream, &numbers, &plan, now)?;
+        let mut change = replace(context, view, stream, &numbers, &plan, now)?;
         if let Some(content) = &mut change.content {
             content.scaled_ms = scaled;
         }
@@ -114,13 +115,15 @@ fn changeable<'a>(
 }
 
 fn replace(
+    context: &Context<'_>,
     view: &StreamView,
     stream: &StreamRef,
     parents: &[u32],
     plan: &[NewShard],
     now: Millis,
 ) -> Result<Change> {
-    let content = streams::without_expired(view.content(), view.retention(), now);
+    let expiry = super::describe::expiry_time(context);
+    let content = streams::without_expired(view.content(), view.retention(), expiry);
     let after = streams::reshard(&content, parents, plan, now);
     let (had, has) = (streams::open_count(&content), streams::open_count(&after));
     if has > SHARDS_MAX.max(had) {

@@ -10,8 +10,9 @@ use std::sync::Arc;
 use node_core::metrics::Page;
 use node_core::service::Backend;
 use node_core::workers::Workers;
-use raft::env::encryption::{Context, Purpose};
-use raft::machine::tier::ObjectId;
+use raft::env::Env;
+use raft::env::encryption::{Cipher, Context, Purpose};
+use raft::machine::tier::{ObjectId, ObjectRef};
 use raft::types::GroupId;
 
 use crate::config::TierConfig;
@@ -93,6 +94,21 @@ fn parse_key(text: &str) -> Option<(GroupId, ObjectId)> {
 /// Binds a page to its place. The key stands for the group, so a restore can copy objects verbatim.
 fn context(object: ObjectId, page: u64) -> Context {
     Context(Purpose::Object, [object.sequence, object.nonce, page, 0])
+}
+
+/// Whether a stored object has its length and, if it is encrypted, only authentic pages.
+pub fn is_whole_object(env: &Env, object: &ObjectRef, stored: &[u8]) -> bool {
+    let cipher = Cipher::of_key(object.key, env.random.clone());
+    let mut bytes = 0_u64;
+    let pages = stored.chunks(cipher.overhead_bytes().saturating_add(PAGE_BYTES as usize));
+    for (number, page) in (0..).zip(pages) {
+        let mut page = page.to_vec();
+        let Ok(plain) = cipher.decrypt(context(object.id, number), &mut page) else {
+            return false;
+        };
+        bytes = bytes.saturating_add(plain.len() as u64);
+    }
+    bytes == object.bytes
 }
 
 /// Whether this node is the first of a reachable majority of the group's members.
