@@ -10,7 +10,7 @@ use super::error::WalError;
 use super::format::{
     BATCH_HEADER_BYTES, BatchHeader, HeaderError, SEGMENT_HEADER_BYTES, SegmentHeader, salt,
 };
-use super::links::Usage;
+use super::retention::Usage;
 use super::scan::Scanner;
 use super::segment::Segment;
 

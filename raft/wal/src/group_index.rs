@@ -8,7 +8,7 @@ use raft_types::{GroupId, LogIndex};
 
 use super::commit_hint::Hints;
 use super::entries::Entries;
-use super::links::Retention;
+use super::retention::Retention;
 
 /// A group's log in memory. It is ahead of the disk by the queued operations.
 pub(super) struct GroupIndex {

@@ -6,12 +6,13 @@
 use std::io;
 use std::ops::Range;
 use std::path::Path;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::Ordering;
 
 use raft_env::Disk;
 use raft_types::{GroupId, LogIndex};
 
 use super::format::RECORD_HEADER_BYTES;
+use super::retention::Retention;
 use super::shared::Shared;
 use super::{GroupLog, LogSpace, Wal};
 
@@ -19,40 +20,6 @@ use super::{GroupLog, LogSpace, Wal};
 const EXTENT_BYTES_MIN: u64 = 16 << 10;
 /// That limit is lower for small segments, which may hold this many extents.
 const EXTENTS_PER_SEGMENT: u64 = 1_024;
-
-/// What happens to a group's long entries after they are applied.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Retention {
-    /// They are only purged.
-    #[default]
-    Purged,
-    /// The store may keep them.
-    Kept,
-    /// The store may keep them, and clients read them here. They stay in the page cache.
-    Read,
-}
-
-/// The bytes of the entries that this process has written to a segment.
-#[derive(Default)]
-pub(super) struct Usage {
-    purged: AtomicU64,
-    kept: AtomicU64,
-}
-
-impl Usage {
-    pub(super) fn count(&self, retention: Retention, bytes: usize) {
-        let sum = match retention {
-            Retention::Purged => &self.purged,
-            Retention::Kept | Retention::Read => &self.kept,
-        };
-        sum.fetch_add(bytes as u64, Ordering::Relaxed);
-    }
-
-    /// Other segments are better reused, because a new file makes small batches slower.
-    fn is_mostly_kept(&self) -> bool {
-        self.kept.load(Ordering::Relaxed) > self.purged.load(Ordering::Relaxed)
-    }
-}
 
 /// Where an entry's bytes are.
 #[derive(Clone, Copy, Debug)]

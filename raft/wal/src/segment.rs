@@ -9,7 +9,7 @@ use raft_types::planted::{Bug, planted};
 
 use super::error::WalError;
 use super::format::{BATCH_HEADER_BYTES, SegmentHeader};
-use super::links::Usage;
+use super::retention::Usage;
 
 /// A segment in use.
 pub(super) struct Segment {

@@ -156,13 +156,6 @@ fn take_part(limbs: &mut [u64; 3]) -> u64 {
     rest
 }
 
-/// Fills `digits` with a number. `write!` would pass each leading zero to the serializer alone.
-pub(crate) fn write_digits(mut number: u64, digits: &mut [u8]) {
-    for digit in digits.iter_mut().rev() {
-        (*digit, number) = (b'0' + (number % 10) as u8, number / 10);
-    }
-}
-
 /// The lower and the upper half.
 fn halves(number: u128) -> (u64, u64) {
     (number as u64, (number >> 64) as u64)
@@ -175,7 +168,7 @@ impl fmt::Display for SequenceNumber {
         let middle = take_part(&mut limbs);
         let mut text = [0; 56];
         for (part, digits) in [low, middle, limbs[2]].into_iter().zip(text.rchunks_mut(19)) {
-            write_digits(part, digits);
+            crate::shard_id::write_digits(part, digits);
         }
         f.write_str(str::from_utf8(&text).map_err(|_| fmt::Error)?)
     }

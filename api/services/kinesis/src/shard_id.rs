@@ -25,7 +25,7 @@ impl ShardId {
 impl fmt::Display for ShardId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut text = *b"shardId-000000000000";
-        crate::sequence_number::write_digits(self.0.into(), &mut text[8..]);
+        write_digits(self.0.into(), &mut text[8..]);
         f.write_str(str::from_utf8(&text).map_err(|_| fmt::Error)?)
     }
 }
@@ -33,6 +33,13 @@ impl fmt::Display for ShardId {
 impl Serialize for ShardId {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_str(self)
+    }
+}
+
+/// Fills `digits` with a number. `write!` would pass each leading zero to the serializer alone.
+pub(crate) fn write_digits(mut number: u64, digits: &mut [u8]) {
+    for digit in digits.iter_mut().rev() {
+        (*digit, number) = (b'0' + (number % 10) as u8, number / 10);
     }
 }
 

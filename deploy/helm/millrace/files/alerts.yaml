@@ -315,7 +315,7 @@ groups:
         annotations:
           summary: "the disk of {{ $labels.instance }} will be full within a day"
           description: Free space has been falling for hours, and less than 40% is left.
-          runbook: "`millrace_disk_used_bytes` shows usage by part. Growing `letters` (message bodies) means a backlog, so add consumers. A growing `wal` means that a group is not releasing its log entries. You can also expand the volume."
+          runbook: "`millrace_disk_used_bytes` shows usage by part. Growing `letters` (message bodies) means a backlog, so add consumers. `segments` has records of streams, and shrinks with their retention. A growing `wal` means that a group is not releasing its log entries. You can also expand the volume."
 
       - alert: MillraceDiskAlmostFull
         expr: millrace_disk_free_bytes / millrace_disk_size_bytes < 0.1

@@ -18,7 +18,7 @@ use super::directory::Directory;
 use super::entries::Location;
 use super::error::WalError;
 use super::format::{BATCH_HEADER_BYTES, record_overhead};
-use super::links::Retention;
+use super::retention::Retention;
 use super::live_segments::Live;
 use super::segment::Segment;
 use super::shared::{Op, Shared};

@@ -1,0 +1,37 @@
+//! Counts how much of a segment the store may keep (`links.rs`).
+
+use std::sync::atomic::{AtomicU64, Ordering};
+
+/// What happens to a group's long entries after they are applied.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Retention {
+    /// They are only purged.
+    #[default]
+    Purged,
+    /// The store may keep them.
+    Kept,
+    /// The store may keep them, and clients read them here. They stay in the page cache.
+    Read,
+}
+
+/// The bytes of the entries that this process has written to a segment.
+#[derive(Default)]
+pub(super) struct Usage {
+    purged: AtomicU64,
+    kept: AtomicU64,
+}
+
+impl Usage {
+    pub(super) fn count(&self, retention: Retention, bytes: usize) {
+        let sum = match retention {
+            Retention::Purged => &self.purged,
+            Retention::Kept | Retention::Read => &self.kept,
+        };
+        sum.fetch_add(bytes as u64, Ordering::Relaxed);
+    }
+
+    /// Other segments are better reused, because a new file makes small batches slower.
+    pub(super) fn is_mostly_kept(&self) -> bool {
+        self.kept.load(Ordering::Relaxed) > self.purged.load(Ordering::Relaxed)
+    }
+}
