@@ -116,7 +116,8 @@ impl Host {
     async fn measure_payloads(self: Arc<Host>) {
         while !self.is_spoilt.load(Ordering::Relaxed) {
             let directories = ["letters", "segments"].map(|name| Path::new(DATA).join(name));
-            let bytes = directories.iter().map(|path| world::bytes_below(path)).sum();
+            let bytes: u64 = directories.iter().map(|path| world::bytes_below(path)).sum();
+            let bytes = bytes - self.dials.bytes_shared_with_log();
             self.dials.payload_bytes.store(bytes, Ordering::Relaxed);
             tokio::time::sleep(Duration::from_secs(2)).await;
         }

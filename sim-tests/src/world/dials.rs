@@ -142,6 +142,17 @@ impl Dials {
         self.pages.lock().lose()
     }
 
+    /// The size of the current host's linked segments that the log still has. They take no space
+    /// of their own.
+    pub(crate) fn bytes_shared_with_log(&self) -> u64 {
+        let pages = self.pages.lock();
+        let files = pages
+            .links
+            .values()
+            .flat_map(turmoil::fs::shim::std::fs::metadata);
+        files.map(|file| file.len()).sum()
+    }
+
     /// The disk is another one.
     pub(crate) fn forget_pages(&self) {
         self.pages.lock().clear();
