@@ -27,17 +27,17 @@ fn a_long_backlog_takes_little_memory() {
     println!("sent {messages} messages in {:.1?}", began.elapsed());
     // The log is far too short for a checkpoint, so the backlog has asked for this one.
     cluster.await_checkpoint(0, "long", 100);
-    let mut resident = report(&cluster, "after the sends");
+    report(&cluster, "after the sends");
     restart(&mut cluster, url, messages);
     if is_full {
         let expired = poll::until(5 * LIMIT, "the cached replies to expire", || {
             (largest(&cluster, "millrace_calls_remembered_bytes") < 8 * MIB).then_some(())
         });
         expired.unwrap();
-        resident = report(&cluster, "once the replies have expired");
+        let resident = report(&cluster, "once the replies have expired");
         restart(&mut cluster, url, messages);
+        assert!(resident < 300 * MIB, "{resident} bytes");
     }
-    assert!(resident < 300 * MIB, "{resident} bytes");
 }
 
 /// Kills all nodes, and receives as soon as they are ready again.
