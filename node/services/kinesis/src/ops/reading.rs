@@ -103,26 +103,8 @@ async fn next_records(context: &Context<'_>, input: GetRecords) -> Result<GetRec
         }
         meter.get_records(id.0, None, is_throttled, begun.elapsed());
     };
-    let (ahead, version) = (&context.service.read_ahead, view.record.version);
-    let mut read = match ahead.take((partition.group, version, question)).await {
-        Some(read) => read,
-        None => read_records(context, stream, (id, partition), question)
-            .await
-            .inspect_err(failed)?,
-    };
-    // Under a shard's read limit, the next call is seconds away.
-    if !question.is_limited && read.next_arrived_ms != 0 && bytes(&read) >= BYTES_MAX / 2 {
-        let (client, partition) = (context.backend.internal(), partition.clone());
-        let next = ReadRecords {
-            from: read.next,
-            ..question
-        };
-        ahead.start((partition.group, version, next), async move {
-            client.records(&partition, next, Duration::ZERO).await.ok()?.ok()
-        });
-        // Sends the question before this reply is encoded.
-        tokio::task::yield_now().await;
-    }
+    let read = read_and_read_ahead(context, &view, stream, (id, partition), question);
+    let mut read = read.await.inspect_err(failed)?;
     let opened = open_records(&context.backend.sealer, &context.requester, &mut read).await;
     opened.inspect_err(failed)?;
     let span = read.span.unwrap_or_default();
@@ -142,6 +124,35 @@ async fn next_records(context: &Context<'_>, input: GetRecords) -> Result<GetRec
         ..iterator
     };
     Ok(GetRecordsOutput::new(records, &next, behind))
+}
+
+/// Like [`read_records`], and starts the next read for a reader that is far behind.
+async fn read_and_read_ahead(
+    context: &Context<'_>,
+    view: &StreamView,
+    stream: &StreamRef,
+    (id, partition): (ShardId, &Partition),
+    question: ReadRecords,
+) -> Result<Records> {
+    let (ahead, version) = (&context.service.read_ahead, view.record.version);
+    let read = match ahead.take((partition.group, version, question)).await {
+        Some(read) => read,
+        None => read_records(context, stream, (id, partition), question).await?,
+    };
+    // Under a shard's read limit, the next call is seconds away.
+    if !question.is_limited && read.next_arrived_ms != 0 && bytes(&read) >= BYTES_MAX / 2 {
+        let (client, partition) = (context.backend.internal(), partition.clone());
+        let next = ReadRecords {
+            from: read.next,
+            ..question
+        };
+        ahead.start((partition.group, version, next), async move {
+            client.records(&partition, next, Duration::ZERO).await.ok()?.ok()
+        });
+        // Sends the question before this reply is encoded.
+        tokio::task::yield_now().await;
+    }
+    Ok(read)
 }
 
 /// Updates the read metrics, and returns what it counted.
