@@ -1,4 +1,4 @@
-//! Bytes of the victim's payload files go bad while it runs: in records, lists, headers and patches.
+//! Bytes of the victim's payload files go bad while it runs: records, lists, headers and patches.
 //! Clients must not notice.
 
 use std::time::Duration;
