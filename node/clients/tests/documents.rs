@@ -28,7 +28,7 @@ fn the_pages_and_the_declarative_file_work_on_dev() {
 }
 
 #[test]
-fn the_samples_make_a_cluster_that_a_cold_backup_restores() {
+fn the_samples_make_a_cluster_that_a_backup_restores() {
     Load::Busy.reserve();
     let ports = Ports::reserve().unwrap();
     pass("installation.py", &ports.address(0).port().to_string());
