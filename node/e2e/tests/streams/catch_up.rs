@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use harness::streams::{STREAM, create_stream};
+use harness::streams::{STREAM, call, create_stream};
 use harness::{Cluster, Load, poll, raw};
 use serde_json::json;
 
@@ -48,12 +48,39 @@ fn a_follower_receives_only_what_it_missed() {
     cluster.kill(2);
     cluster.restart(&[2]);
     cluster.await_caught_up();
-    cluster.operate(0, &["verify"]).unwrap();
+    cluster.operate(0, &["transfer", STREAM, "3", "--wait"]).unwrap();
+    // A call that was retried may have been stored twice.
+    assert!(read_all(&cluster) >= all_mib * 64);
+}
+
+fn data() -> String {
+    "YWJj".repeat((16 << 10) / 3)
+}
+
+/// Checks and counts the records, through the third node.
+fn read_all(cluster: &Cluster) -> u64 {
+    let (node, data, mut count) = (cluster.addresses()[2], data(), 0);
+    let start = json!({
+        "StreamName": STREAM,
+        "ShardId": "shardId-000000000000",
+        "ShardIteratorType": "TRIM_HORIZON",
+    });
+    let mut next = call(node, "GetShardIterator", &start);
+    loop {
+        let read = call(node, "GetRecords", &next);
+        let records = read["Records"].as_array().unwrap();
+        if records.is_empty() {
+            return count;
+        }
+        assert!(records.iter().all(|record| record["Data"] == data));
+        count += records.len() as u64;
+        next = json!({"ShardIterator": read["NextShardIterator"]});
+    }
 }
 
 /// Writes through the first node, which may have to wait for a new leader.
 fn put(cluster: &Cluster, mib: u64) {
-    let record = json!({"PartitionKey": "k", "Data": "YWJj".repeat((16 << 10) / 3)});
+    let record = json!({"PartitionKey": "k", "Data": data()});
     let body = json!({"StreamName": STREAM, "Records": vec![record; 64]}).to_string();
     let headers = [
         ("content-type", "application/x-amz-json-1.1"),
