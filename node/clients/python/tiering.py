@@ -122,7 +122,7 @@ def post(url, operation, body, invocation=None):
     }
     try:
         with urllib.request.urlopen(urllib.request.Request(url, body.encode(), headers), timeout=60) as reply:
-            return 200, json.load(reply)
+            return 200, json.loads(reply.read() or "{}")
     except urllib.error.HTTPError as error:
         return error.code, json.load(error)
     except (OSError, http.client.HTTPException):
@@ -250,7 +250,7 @@ def video_is_read():
 def a_topic_is_replayed():
     settings = {"FifoTopic": "true", "ContentBasedDeduplication": "true", "ArchivePolicy": '{"MessageRetentionPeriod":1}'}
     topic = sns.create_topic(Name="archive.fifo", Attributes=settings)["TopicArn"]
-    since = sns.get_topic_attributes(TopicArn=topic)["Attributes"]["BeginningArchiveTime"]
+    since = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - 60))
     for text in texts():
         sns.publish(TopicArn=topic, Message=text, MessageGroupId="g")
     tiered("archive.fifo")
