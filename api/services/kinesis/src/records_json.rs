@@ -89,7 +89,7 @@ mod tests {
             partition_key: Some(keys[number % keys.len()].to_owned()),
             ..record()
         });
-        let output = GetRecordsOutput::new(records.collect(), &iterator(), 5);
+        let output = GetRecordsOutput::new(records.collect(), &iterator("orders"), 5);
         let whole = serde_json::to_vec(&output).unwrap();
         let pieces = RecordsJson::new(output);
         assert_eq!(pieces.bytes(), whole.len());

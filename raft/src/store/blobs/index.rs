@@ -199,7 +199,7 @@ pub(super) fn read_list(file: &dyn DiskFile, entry: &Entry) -> Result<Bytes, Sto
     let list = list.or_else(|error| entry.read_list_at(file, entry.copy_at.ok_or(error)?));
     list.map(Bytes::from)
         .map_err(|error| match files::unreadable(error) {
-            // A bad sector concerns one group. The error may pass, so the checkpoint is not set aside.
+            // A bad sector concerns one group. The error may pass, so nothing is set aside.
             StoreError::Reading(reason) => StoreError::Unrepaired(reason),
             error => error,
         })
