@@ -310,6 +310,7 @@ def a_backup_restores_tiered_records():
     for key in objects(folder):
         store.delete_object(Bucket="tier", Key=key)
     start(range(3), **{"await-restore": "true"})
+    assert "--tier-url leads to" in millrace("restore", f"{tier}/typo")
     succeeds("restore", tier)
     succeeds("cluster", "resume")
     put([6])

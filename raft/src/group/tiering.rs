@@ -10,6 +10,11 @@ use crate::types::GroupId;
 pub trait Bucket: Send + Sync {
     /// Supplies all that a read needs, within seconds. Returns `false`, and logs why, if it cannot.
     fn complete<'a>(&'a self, group: GroupId, read: &'a mut RemoteRead) -> BoxFuture<'a, bool>;
+
+    /// The bucket and prefix of this cluster's objects, if the node has tiered storage.
+    fn location(&self) -> Option<String> {
+        None
+    }
 }
 
 /// The last upload that a replica has noticed.

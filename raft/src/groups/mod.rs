@@ -193,6 +193,11 @@ impl Groups {
         self.deps.bucket.get_or_init(|| bucket);
     }
 
+    /// The result of [`Groups::set_bucket`].
+    pub fn bucket(&self) -> Option<&dyn crate::group::Bucket> {
+        self.deps.bucket.get().map(Box::as_ref)
+    }
+
     /// This node.
     pub fn me(&self) -> NodeId {
         self.deps.peers.me()

@@ -22,9 +22,10 @@ use raft::machine::row::number_in_key;
 use raft::peers::Throttle;
 use raft::types::GroupId;
 
-use super::nodes::{Nodes, retry};
+use super::nodes::{Nodes, Transient, retry};
 use super::numbers::Numbers;
 use super::repository::{Access, Batch, Repository, manifest_key, objects_of_group};
+use super::storage::Storage;
 use super::{GROUPS_AT_ONCE, Shared, Tier, with_progress};
 
 /// The most records in one command to the catalog.
@@ -154,7 +155,7 @@ impl Source {
     async fn restore(&self, env: &Env, nodes: &Nodes, name: &str) -> anyhow::Result<()> {
         let groups = || self.manifest.groups.values();
         if groups().any(|group| !group.tiered.is_empty()) {
-            self.tier.storage()?;
+            self.check_tier(nodes).await?;
         }
         let records = self.records().await?;
         nodes.require_level(self.manifest.level).await?;
@@ -178,6 +179,32 @@ impl Source {
         command.resources.clear();
         command.set_stage(RestoreStage::Held);
         enter(nodes, &command).await
+    }
+
+    /// Fails unless the nodes will look for tiered objects where this restore puts them.
+    async fn check_tier(&self, nodes: &Nodes) -> anyhow::Result<()> {
+        let Storage::Bucket(folder) = self.tier.storage()? else {
+            return Ok(());
+        };
+        let ours = folder.child(&nodes.about.cluster).location();
+        for node in &nodes.about.members {
+            let ask = async || {
+                let about = nodes.describe(node, GroupId::CATALOG.0).await?;
+                Ok(about
+                    .tier
+                    .ok_or_else(|| Transient(format!("{node} is still starting")))?)
+            };
+            let theirs = retry(ask).await?;
+            ensure!(
+                !theirs.is_empty(),
+                "there are tiered blocks, but {node} has no --tier-url"
+            );
+            ensure!(
+                theirs == ours,
+                "--tier-url leads to {ours}, but {node} reads {theirs}"
+            );
+        }
+        Ok(())
     }
 
     /// The catalog's records, object by object.

@@ -128,6 +128,9 @@ impl Backup for Backups {
             }),
             is_loading,
             is_restored,
+            tier: groups
+                .bucket()
+                .map(|bucket| bucket.location().unwrap_or_default()),
         }))
     }
 

@@ -84,6 +84,11 @@ pub struct Folder {
 }
 
 impl Folder {
+    /// Its bucket and prefix. The host is left out, because one store may have several names.
+    pub fn location(&self) -> String {
+        format!("{}/{}", self.bucket, self.prefix)
+    }
+
     /// A folder inside this one.
     pub fn child(&self, path: &str) -> Folder {
         let mut child = self.clone();

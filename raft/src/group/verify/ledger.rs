@@ -9,7 +9,7 @@ use super::Claim;
 use crate::machine::Position;
 
 /// Claims that wait for this replica's own digest, or the other way round.
-const WAITING_MAX: usize = 16;
+const WAITING_MAX: usize = 2 * super::SLICES_MAX;
 
 /// The status of a verification.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

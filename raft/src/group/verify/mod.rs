@@ -32,7 +32,7 @@ pub use ledger::Verification;
 /// The approximate size of a slice. It has at least one row.
 const SLICE_BYTES: usize = 256 << 10;
 /// Slices of a replica that wait for their digest. A replica that has more to do leaves one out.
-pub(super) const SLICES_MAX: usize = 4;
+pub(super) const SLICES_MAX: usize = 32;
 /// The timeout for the leader's own digest, which may wait behind checkpoints.
 const OWN_TIMEOUT: Duration = Duration::from_secs(60);
 /// Slices of a pass: a state of a terabyte.

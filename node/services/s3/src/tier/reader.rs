@@ -48,6 +48,10 @@ pub(super) struct Reader {
 }
 
 impl Bucket for Reader {
+    fn location(&self) -> Option<String> {
+        Some(self.tier.folder.location())
+    }
+
     fn complete<'a>(&'a self, group: GroupId, read: &'a mut RemoteRead) -> BoxFuture<'a, bool> {
         Box::pin(async move {
             let outcome = timeout(READ_TIMEOUT, self.supply(group, read)).await;
