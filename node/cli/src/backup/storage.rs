@@ -36,13 +36,13 @@ impl Storage {
         Ok(Storage::Bucket(config.map_err(anyhow::Error::msg)?.open(env)))
     }
 
-    /// Creates `folders` for their owner only, and locks the directory. A bucket needs no folders
-    /// and has no locks.
-    pub(super) fn prepare(&self, folders: &[&str]) -> anyhow::Result<Box<dyn Any>> {
+    /// Creates subdirectories for their owner only, and locks the directory. A bucket has neither
+    /// directories nor locks.
+    pub(super) fn prepare(&self, names: &[&str]) -> anyhow::Result<Box<dyn Any>> {
         let Storage::Directory(env, root) = self else {
             return Ok(Box::new(()));
         };
-        for path in folders.iter().map(|folder| root.join(folder)) {
+        for path in names.iter().map(|name| root.join(name)) {
             let created = DirBuilder::new().recursive(true).mode(0o700).create(&path);
             created.with_context(|| format!("cannot create {}", path.display()))?;
         }
@@ -81,7 +81,7 @@ impl Storage {
         }
     }
 
-    /// The names in a folder.
+    /// The names in a subdirectory, or under a prefix.
     pub(super) async fn list(&self, parent: &str) -> anyhow::Result<BTreeSet<String>> {
         let folder = match self {
             Storage::Bucket(folder) => folder.child(parent),
