@@ -236,21 +236,21 @@ impl Cluster {
         Some(std::mem::take(status["replicas"].as_array_mut()?))
     }
 
-    /// Waits until the first node has so many partitions of a queue, each with so many entries at
-    /// least.
+    /// Waits until some node has this many partitions of a queue, each with at least `entries`.
+    /// An overloaded node may get its replica of a new partition only after the load has ended.
     pub fn await_partitions(&self, queue: &str, partitions: usize, entries: u64) {
         let name = format!("/{queue}");
-        let there = poll::until(
-            CATCH_UP_LIMIT,
-            &format!("{partitions} partitions of {queue}"),
-            || {
-                let replicas = self.replicas(0)?.into_iter();
-                let of_it = replicas
-                    .filter(|r| r["queue"].as_str().is_some_and(|full| full.ends_with(&name)));
-                let used = of_it.filter(|replica| replica["applied"].as_u64() >= Some(entries));
-                (used.count() >= partitions).then_some(())
-            },
-        );
+        let is_used = |replica: &&Value| {
+            replica["queue"]
+                .as_str()
+                .is_some_and(|full| full.ends_with(&name))
+                && replica["applied"].as_u64() >= Some(entries)
+        };
+        let what = format!("{partitions} partitions of {queue}");
+        let there = poll::until(CATCH_UP_LIMIT, &what, || {
+            let mut nodes = (0..self.nodes.len()).filter_map(|i| self.replicas(i));
+            nodes.find(|replicas| replicas.iter().filter(is_used).count() >= partitions)
+        });
         there.unwrap_or_else(|reason| panic!("{reason}"));
     }
 

@@ -45,7 +45,7 @@ pub(crate) struct Packed {
     /// Id (16 bytes), time (8), the lengths of group, deduplication id and body (4 each), all
     /// little-endian, then these three and the attributes. Files of payloads have this layout, too;
     /// rows have their own.
-    bytes: Arc<[u8]>,
+    bytes: Bytes,
 }
 
 /// A payload in a file, and the fields that stay in memory.
@@ -115,20 +115,15 @@ impl Payload {
         parts: impl Iterator<Item = &'a [u8]> + Clone,
     ) -> Payload {
         let length = HEADER + parts.clone().map(<[u8]>::len).sum::<usize>();
-        // Written in place: a vector would be copied into the shared slice.
-        let mut bytes: Arc<[u8]> = std::iter::repeat_n(0, length).collect();
-        let packed = Arc::get_mut(&mut bytes).expect("it is not shared yet");
-        packed[ID].copy_from_slice(&id);
-        packed[SENT].copy_from_slice(&sent.0.to_le_bytes());
-        for (place, length) in LENGTHS.into_iter().zip(lengths) {
+        let mut bytes = Vec::with_capacity(length);
+        bytes.extend_from_slice(&id);
+        bytes.extend_from_slice(&sent.0.to_le_bytes());
+        for length in lengths {
             let length = u32::try_from(length).expect("a message is far smaller than 4 GiB");
-            packed[place].copy_from_slice(&length.to_le_bytes());
+            bytes.extend_from_slice(&length.to_le_bytes());
         }
-        let mut end = HEADER;
-        for part in parts {
-            packed[end..][..part.len()].copy_from_slice(part);
-            end += part.len();
-        }
+        parts.for_each(|part| bytes.extend_from_slice(part));
+        let bytes = Bytes::from(bytes);
         Payload::InMemory(Packed { bytes })
     }
 
@@ -296,7 +291,7 @@ impl Packed {
         let is_intact = u32::from_le_bytes(*checksum) == crc32c::crc32c(bytes);
         is_intact
             .then(|| Packed {
-                bytes: bytes.into(),
+                bytes: Bytes::copy_from_slice(bytes),
             })
             .filter(Packed::is_sound)
     }
@@ -328,7 +323,7 @@ impl Packed {
     /// Id, body and attributes, without copying them.
     pub(crate) fn shared(&self) -> [Bytes; 3] {
         let [_, _, body] = self.ranges();
-        let all = Bytes::from_owner(self.bytes.clone());
+        let all = &self.bytes;
         [all.slice(ID), all.slice(body.clone()), all.slice(body.end..)]
     }
 
