@@ -97,6 +97,9 @@ impl ReplicaService for ClosedReplica {
         offer: pb::SnapshotOffer,
     ) -> BoxFuture<'static, Result<pb::SnapshotTaken, Status>> {
         async move {
+            // A new replica fetches its state itself. Its leader must learn that it has no room.
+            let deps = &self.groups.deps;
+            deps.fetches.room.check_again(deps, self.id)?;
             let group = self.open_for_state().await?;
             group.take_offer(offer).await
         }

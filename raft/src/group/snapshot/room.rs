@@ -47,7 +47,7 @@ impl Room {
     }
 
     /// Fails without asking the sender, if the last check would fail again.
-    pub(super) fn check_again(&self, deps: &GroupDeps, group: GroupId) -> Result<(), Status> {
+    pub(crate) fn check_again(&self, deps: &GroupDeps, group: GroupId) -> Result<(), Status> {
         let room_bytes = deps.shortages.snapshot_room();
         match self.0.lock().get(&group) {
             Some(&(bytes, at)) if bytes > room_bytes && at.elapsed() < ASK_AGAIN => {

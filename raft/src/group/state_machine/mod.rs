@@ -220,7 +220,7 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
         let machine = machine.map_err(|error| {
             let reason = format!("the leader's state cannot be loaded: {error}");
             let index = meta.last_log_id.map(|id| id.index);
-            if borrows && matches!(error, StoreError::Unreadable(_)) {
+            if borrows && matches!(error, StoreError::Unreadable(_) | StoreError::Unrepaired(_)) {
                 // This replica's own files may be the cause. It gets a whole copy next.
                 self.replica.break_off(Cause::Files, index, &reason);
             } else if error.is_of_one_group() {

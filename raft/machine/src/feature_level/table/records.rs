@@ -77,5 +77,8 @@ pub(super) const RECORDS: &[Tags] = &[
     tags("machine::queue::rows::MetaRecord", &[1..=14, 40..=43], &[]),
     tags("machine::queue::redelay::Redelay", &[1..=6], &[]),
     tags("machine::base::window::EntryRecord", &[1..=3], &[]),
+    // Local to a node. Versions before level 17 ignore the field that has them.
+    tags("machine::base::summary::ChunkSummary", &[1..=8], &[]),
+    tags("machine::base::summary::Column", &[1..=4], &[]),
     tags("machine::counter::StateRecord", &[1..=4], &[]),
 ];

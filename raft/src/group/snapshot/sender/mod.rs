@@ -180,6 +180,11 @@ impl SnapshotSender {
         if !core.has_all && !core.has_failed {
             core.stored.push(stored.to_vec());
         }
+        drop(core);
+        // The receiver may have stopped asking, as an interrupted backup does.
+        if let Ok(mut progress) = self.progress.try_lock() {
+            self.gather(&mut progress);
+        }
     }
 
     /// Reads the next rows, under the state's lock. `is_cut` means that the state equals its last

@@ -259,3 +259,17 @@ async fn nobody_waits_for_who_went_away() {
     }
     assert!(idle.has_failed() && !used.has_failed());
 }
+
+#[test]
+fn a_checkpoint_merges_its_cut_without_a_request() {
+    let mut life = Life::new();
+    life.cut();
+    let sender = life.begin(TO);
+    life.send();
+    life.cut();
+    assert_eq!(sender.core.lock().cuts.len(), 1);
+    life.senders().stored(&[]);
+    let core = sender.core.lock();
+    assert!(core.cuts.is_empty() && core.stored.is_empty());
+    assert!(!sender.progress.try_lock().unwrap().changed.is_empty());
+}
