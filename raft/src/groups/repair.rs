@@ -11,12 +11,14 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures::StreamExt;
 use tokio::time::Instant;
+use tonic::{Code, Status};
 
 use super::Groups;
 use crate::group::Group;
 use crate::machine::Stored;
 use crate::planted::{Bug, planted};
 use crate::store::{Diagnosis, Location, RepairState};
+use crate::types::NodeId;
 
 /// The pause before failed repairs are retried.
 const RETRY_PAUSE: Duration = Duration::from_secs(5);
@@ -87,14 +89,8 @@ impl Groups {
     }
 
     async fn repair(&self, location: Location) -> Attempt<RepairState> {
-        let (
-            Location {
-                group: id,
-                file,
-                at,
-            },
-            store,
-        ) = (location, &self.deps.checkpointer);
+        let (id, file, at) = (location.group, location.file, location.at);
+        let (store, open) = (&self.deps.checkpointer, self.get(id));
         let contents = store
             .run(id, move |store| store.contents_to_repair(location))
             .await?;
@@ -107,13 +103,19 @@ impl Groups {
             Diagnosis::Metadata(bytes) => (bytes.into(), None),
             Diagnosis::Payload(number, stored) => {
                 let group = self.wake(id).await.ok_or(NOT_OPEN)?;
+                // A group that parked between retries would hold an election for each.
+                group.note_use();
                 if group.payload(number)?.is_none() {
                     return Ok(RepairState::Obsolete);
                 }
                 (good_copy(&group, number, &stored).await?, Some(number))
             }
             Diagnosis::ListLost(numbers) => {
-                let group = self.wake(id).await.ok_or(NOT_OPEN)?;
+                let Some(group) = open else {
+                    // Opening the replica may replace its files, and outdate this diagnosis.
+                    self.wake(id).await.ok_or(NOT_OPEN)?.note_use();
+                    return Box::pin(self.repair(location)).await;
+                };
                 return replace(&group, &numbers, "all copies of a list are damaged").await;
             }
         };
@@ -143,15 +145,20 @@ async fn good_copy(group: &Group, number: u64, damaged: &Stored) -> Attempt<Byte
 }
 
 /// Has a snapshot replace a replica that patches cannot repair. That takes it out of service, so
-/// all other members must first show that they can read the last of the affected payloads.
-async fn replace(group: &Group, numbers: &[u64], reason: &str) -> Attempt<RepairState> {
+/// all other members must answer, and one must have the last of the affected payloads. Replicas
+/// with the same damage take turns, the lowest node id first.
+pub(super) async fn replace(group: &Group, numbers: &[u64], reason: &str) -> Attempt<RepairState> {
     let is_needed = |number: &&u64| !matches!(group.payload(**number), Ok(None));
     let Some(&number) = numbers.iter().rfind(is_needed) else {
         return Ok(RepairState::Obsolete);
     };
     let mut copies: Vec<_> = group.copies(number).collect().await;
     copies.retain(|(node, _)| *node != group.me());
-    if copies.is_empty() || copies.iter().any(|(_, copy)| copy.is_err()) {
+    let stays = |(node, copy): &(NodeId, Result<Bytes, Status>)| match copy {
+        Ok(_) => true,
+        Err(status) => status.code() == Code::DataLoss && *node > group.me(),
+    };
+    if !copies.iter().all(stays) || copies.iter().all(|(_, copy)| copy.is_err()) {
         return Err(format!("{reason}, and the group cannot spare this replica").into());
     }
     group.replica().fail(&io::Error::other(reason));

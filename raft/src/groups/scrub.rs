@@ -3,6 +3,7 @@
 //! It reads by checkpoints, not by machines, so parked groups stay closed. It repairs nothing
 //! itself: its failed reads report damage as all reads do (`repair.rs`).
 
+use std::collections::BTreeSet;
 use std::io;
 use std::path::Path;
 use std::sync::Arc;
@@ -12,6 +13,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use super::Groups;
+use super::repair::replace;
 use crate::env::Disk;
 use crate::machine::Stored;
 use crate::peers::Throttle;
@@ -97,7 +99,7 @@ impl Groups {
         for id in groups {
             throttle.pass(LOOKUP_BYTES).await;
             // Later files wait for the next pass: a group may grow faster than it is scrubbed.
-            let mut files = store.run(id, move |store| store.file_numbers(id)).await?;
+            let mut files = self.list_files(id).await?;
             files.retain(|file| (id.0, *file) >= (from.group, from.file));
             for file in files {
                 if saved.elapsed() >= SAVE_INTERVAL {
@@ -120,6 +122,24 @@ impl Groups {
             }
         }
         Ok(())
+    }
+
+    /// The numbers of a group's payload files. A replica that lacks one is replaced.
+    async fn list_files(&self, id: GroupId) -> Result<BTreeSet<u64>, StoreError> {
+        let (store, open) = (&self.deps.checkpointer, self.get(id));
+        let list = store.run(id, move |store| store.list_files(id)).await?;
+        if !list.lost.is_empty() {
+            let reason = "a payload file is missing";
+            tracing::warn!(group = %id, "{reason}");
+            if let Some(group) = open {
+                if let Err(error) = replace(&group, &list.lost, reason).await {
+                    tracing::error!(group = %id, %error, "cannot repair a replica");
+                }
+            } else {
+                self.open_soon(id);
+            }
+        }
+        Ok(list.present)
     }
 
     async fn scrub_file(&self, id: GroupId, file: u64, throttle: &Throttle) -> io::Result<()> {

@@ -168,6 +168,11 @@ impl Twins {
         {
             let (bytes, key) = &self.bucket[&object.id];
             assert_eq!(object.key, *key);
+            if self.remote_reads < 8 {
+                let mut flipped = bytes.to_vec();
+                flipped[range.start as usize] ^= 1;
+                assert!(object.is_intact(bytes) && !object.is_intact(&flipped));
+            }
             let bytes = bytes.slice(range.start as usize..range.end as usize);
             if self.random.chance(20) {
                 let (mut flipped, at) = (bytes.to_vec(), self.random.below(bytes.len() as u64));

@@ -151,6 +151,7 @@ impl Seen {
                 let numbers: Vec<String> = found.keys().map(ToString::to_string).collect();
                 let numbers = numbers.join(", ");
                 let silent = match silent.as_slice() {
+                    [] if expected.is_some() => "; --seeds must list all of them".to_owned(),
                     [] => String::new(),
                     silent => format!("; no response from {}", silent.join(", ")),
                 };

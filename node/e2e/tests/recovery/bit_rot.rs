@@ -33,13 +33,7 @@ fn survive_flipped_bits(is_encrypted: bool) {
     // From 4 MiB on, plain blocks stay in the log's segments.
     let in_segments = is_full && !is_encrypted;
     let mut cluster = start(is_encrypted);
-    create_stream(cluster.addresses()[0], 1);
-    for number in 0..records {
-        let put = json!({"StreamName": STREAM, "PartitionKey": "key", "Data": data(number)});
-        kinesis(cluster.addresses()[0], "PutRecord", &put);
-    }
-    // A parked group has everything in its checkpoint.
-    await_parked(&cluster);
+    fill(&cluster, records);
     NODES.into_iter().for_each(|node| cluster.kill(node));
     for node in NODES {
         let files = open_all(&cluster.data(node).join("letters"));
@@ -88,6 +82,50 @@ fn survive_flipped_bits(is_encrypted: bool) {
     }
     assert!(by_scrubber.iter().sum::<u64>() > 0);
     println!("{records} records; repairs by reads: {by_reads:?}, by the scrubber: {by_scrubber:?}");
+}
+
+#[test]
+fn lost_files_are_replaced() {
+    let mut cluster = start(false);
+    fill(&cluster, 2);
+    let letters = NODES.map(|node| cluster.data(node).join("letters"));
+    let await_copies = |cluster: &Cluster, node: usize, copies: usize| {
+        let count = || cluster.log(node).matches("the state was fetched").count();
+        poll::until(LIMIT, "a new copy", || (count() >= copies).then_some(())).unwrap();
+    };
+    for node in NODES {
+        cluster.kill(node);
+        cluster.set_flag(node, SCRUB_RATE, Some("100000000"));
+        cluster.set_flag(node, "--scrub-pause-seconds", Some("1"));
+        cluster.set_flag(node, "--park-after-seconds", Some("3600"));
+    }
+    // The group is parked, so only the scrubber can notice this.
+    fs::remove_dir_all(&letters[2]).unwrap();
+    cluster.restart(&NODES);
+    await_copies(&cluster, 2, 1);
+    read_all(&cluster, 2);
+
+    // Two open replicas must not wait for each other.
+    for file in letters[..2].iter().flat_map(|path| open_all(path)) {
+        file.set_len(1_000).unwrap();
+    }
+    (0..2).for_each(|node| await_copies(&cluster, node, 1));
+    read_all(&cluster, 2);
+
+    // An open replica can still read a file that was deleted.
+    fs::remove_dir_all(&letters[2]).unwrap();
+    await_copies(&cluster, 2, 2);
+    read_all(&cluster, 2);
+}
+
+fn fill(cluster: &Cluster, records: u64) {
+    create_stream(cluster.addresses()[0], 1);
+    for number in 0..records {
+        let put = json!({"StreamName": STREAM, "PartitionKey": "key", "Data": data(number)});
+        kinesis(cluster.addresses()[0], "PutRecord", &put);
+    }
+    // A parked group has everything in its checkpoint.
+    await_parked(cluster);
 }
 
 fn start(is_encrypted: bool) -> Cluster {

@@ -278,7 +278,7 @@ impl Stored {
     /// Verifies and decodes a record.
     pub(super) fn unpack(&self, record: &[u8]) -> io::Result<Packed> {
         Packed::from_record(record).ok_or_else(|| {
-            let what = format!("no payload at {} of its file", self.at);
+            let what = format!("the payload at byte {} has a wrong checksum", self.at);
             io::Error::new(io::ErrorKind::InvalidData, what)
         })
     }

@@ -1,6 +1,6 @@
 //! Reads what a checkpoint has in one payload file, without its machine.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::sync::Arc;
 
@@ -18,6 +18,13 @@ use crate::types::GroupId;
 pub(crate) struct FileContents {
     file: Arc<dyn DiskFile>,
     chunks: Vec<(u64, Entry)>,
+}
+
+/// A group's payload files.
+pub(crate) struct FileList {
+    pub(crate) present: BTreeSet<u64>,
+    /// The last payload of each chunk whose file is missing.
+    pub(crate) lost: Vec<u64>,
 }
 
 /// What is wrong at an offset of a file.
@@ -39,12 +46,33 @@ impl BlobStore {
         &self.files.damage
     }
 
-    /// The numbers of a group's payload files, in order.
-    pub(crate) fn file_numbers(&self, group: GroupId) -> Result<Vec<u64>, StoreError> {
-        let mut numbers =
-            files::numbers(&*self.files.disk, &files::directory(&self.directory, group))?;
-        numbers.sort_unstable();
-        Ok(numbers)
+    /// Compares a group's directory with its checkpoint.
+    pub(crate) fn list_files(&self, group: GroupId) -> Result<FileList, StoreError> {
+        let directory = files::directory(&self.directory, group);
+        let present = BTreeSet::from_iter(files::numbers(&*self.files.disk, &directory)?);
+        let lost = self.chunks(group, |file| !present.contains(&file)).into_iter();
+        let lost = lost.filter_map(|(first, entry)| Some(first + entry.live.iter().last()?));
+        Ok(FileList {
+            lost: lost.collect(),
+            present,
+        })
+    }
+
+    /// The chunks of a group's checkpoint that are in some of its files.
+    fn chunks(&self, group: GroupId, is_wanted: impl Fn(u64) -> bool) -> Vec<(u64, Entry)> {
+        if let Some(index) = self.indexes.lock().get(&group) {
+            let chunks = index.chunks.iter().filter(|(_, entry)| is_wanted(entry.file));
+            return chunks.map(|(first, entry)| (first, entry.clone())).collect();
+        }
+        let checkpoint = self.rows.peek(group).into_iter();
+        checkpoint
+            .flat_map(|checkpoint| checkpoint.rows)
+            .filter(|(key, _)| key.first() == Some(&tables::CHUNKS))
+            .filter_map(|(key, value)| {
+                Some((number_in_key(&key).ok()?, Entry::decode(value).ok()?))
+            })
+            .filter(|(_, entry)| is_wanted(entry.file))
+            .collect()
     }
 
     /// Like [`BlobStore::contents`], but their reads report no further damage.
@@ -65,24 +93,11 @@ impl BlobStore {
         group: GroupId,
         number: u64,
     ) -> Result<Option<FileContents>, StoreError> {
+        let chunks = self.chunks(group, |file| file == number);
         if let Some(index) = self.indexes.lock().get(&group) {
-            let chunks = index.chunks.iter().filter(|(_, entry)| entry.file == number);
-            let chunks = chunks.map(|(first, entry)| (first, entry.clone())).collect();
             let file = index.open.get(&number).cloned();
             return Ok(file.map(|file| FileContents { file, chunks }));
         }
-        let rows = self
-            .rows
-            .peek(group)
-            .into_iter()
-            .flat_map(|checkpoint| checkpoint.rows);
-        let chunks: Vec<_> = rows
-            .filter(|(key, _)| key.first() == Some(&tables::CHUNKS))
-            .filter_map(|(key, value)| {
-                Some((number_in_key(&key).ok()?, Entry::decode(value).ok()?))
-            })
-            .filter(|(_, entry)| entry.file == number)
-            .collect();
         if chunks.is_empty() {
             return Ok(None);
         }

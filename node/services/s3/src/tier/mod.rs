@@ -96,8 +96,11 @@ fn context(object: ObjectId, page: u64) -> Context {
     Context(Purpose::Object, [object.sequence, object.nonce, page, 0])
 }
 
-/// Whether a stored object has its length and, if it is encrypted, only authentic pages.
+/// Whether a stored object is the one that was uploaded.
 pub fn is_whole_object(env: &Env, object: &ObjectRef, stored: &[u8]) -> bool {
+    if object.key.is_none() {
+        return object.is_intact(stored);
+    }
     let cipher = Cipher::of_key(object.key, env.random.clone());
     let mut bytes = 0_u64;
     let pages = stored.chunks(cipher.overhead_bytes().saturating_add(PAGE_BYTES as usize));

@@ -56,6 +56,10 @@ pub struct ObjectRef {
     pub bytes: u64,
     /// Its key, if it is encrypted.
     pub key: Option<[u8; 32]>,
+    /// Where its index begins.
+    pub index_at: u32,
+    /// The CRC-32C of its index.
+    pub index_checksum: u32,
 }
 
 /// A machine whose blocks can go to a bucket.

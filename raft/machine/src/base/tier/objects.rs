@@ -106,6 +106,8 @@ impl Objects {
             id: ObjectId { sequence, nonce },
             bytes: object.bytes(),
             key: self.key().filter(|_| object.is_encrypted),
+            index_at: object.index_at,
+            index_checksum: object.index_checksum,
         }
     }
 

@@ -128,6 +128,18 @@ impl RemoteRead {
     }
 }
 
+impl ObjectRef {
+    /// Whether these are the object's bytes before encryption.
+    pub fn is_intact(&self, bytes: &[u8]) -> bool {
+        let check = |(blocks, index): (&[u8], &[u8])| {
+            crc32c::crc32c(index) == self.index_checksum
+                && Index::decode(index).is_ok_and(|it| unpack(&it.entries, blocks).is_some())
+        };
+        bytes.len() as u64 == self.bytes
+            && bytes.split_at_checked(self.index_at as usize).is_some_and(check)
+    }
+}
+
 fn unpack(entries: &[Entry], mut bytes: &[u8]) -> Option<Vec<(u64, Packed)>> {
     let blocks = entries.iter().map(|entry| {
         let record = bytes.split_off(..entry.bytes as usize);
