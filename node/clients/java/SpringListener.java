@@ -1,5 +1,6 @@
 import io.awspring.cloud.sqs.annotation.SqsListener;
 import io.awspring.cloud.sqs.annotation.SqsListenerAcknowledgementMode;
+import io.awspring.cloud.sqs.listener.Visibility;
 import io.awspring.cloud.sqs.listener.acknowledgement.Acknowledgement;
 import io.awspring.cloud.sqs.operations.SqsTemplate;
 import java.util.ArrayList;
@@ -25,20 +26,23 @@ public class SpringListener {
         RECEIVED.add(colour + " " + body);
     }
 
-    /** The first delivery of a message fails, so that it comes again after its timeout. */
+    /** Only the first delivery gets a short timeout, so a slow machine causes no third one. */
     @SqsListener(
         queueNames = "${queue.manual}",
         pollTimeoutSeconds = "2",
-        messageVisibilitySeconds = "1",
+        messageVisibilitySeconds = "600",
         acknowledgementMode = SqsListenerAcknowledgementMode.MANUAL
     )
     public void acknowledgedByHand(
         String body,
         Acknowledgement acknowledgement,
+        Visibility visibility,
         @Header("Sqs_Msa_ApproximateReceiveCount") String count
     ) {
         RECEIVED.add(body + " " + count);
-        if (!count.equals("1")) {
+        if (count.equals("1")) {
+            visibility.changeTo(1);
+        } else {
             acknowledgement.acknowledge();
         }
     }

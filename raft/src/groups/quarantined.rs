@@ -104,7 +104,7 @@ impl Groups {
         Some(before)
     }
 
-    /// How often [`Groups::retry`] has ended a quarantine, as it changes.
+    /// Changes when a quarantined replica may reopen: after [`Groups::retry`], or to replace files.
     pub fn retries(&self) -> watch::Receiver<u64> {
         self.quarantined.retries.subscribe()
     }
@@ -154,7 +154,7 @@ impl Groups {
         }
         for (id, fault) in faults {
             let Fault::Broken(broken) = fault else { continue };
-            let reason = broken.reason.clone();
+            let (reason, cause) = (broken.reason.clone(), broken.cause);
             // Recorded before it closes, so it is always either open or quarantined.
             self.quarantine(id, broken);
             self.close(id).await;
@@ -164,6 +164,9 @@ impl Groups {
                     reason,
                     is_quarantined: true,
                 });
+            }
+            if cause == Cause::Files {
+                self.quarantined.retries.send_modify(|count| *count += 1);
             }
         }
         Ok(())
