@@ -41,7 +41,7 @@ impl Group {
         if [before, self.applied_epoch()] != [request.epoch; 2] {
             return Err(Status::failed_precondition("this replica is in another epoch"));
         }
-        let row = row.ok_or_else(|| Status::not_found("this replica lacks the payload"))?;
+        let row = row.ok_or_else(|| Status::out_of_range("this replica lacks the payload"))?;
         let record = self.deps.env.io.run(move || row.record()).await?;
         let record = record.map_err(|error| Status::data_loss(error.to_string()))?;
         Ok(pb::PayloadReply {

@@ -156,6 +156,8 @@ pub(super) async fn replace(group: &Group, numbers: &[u64], reason: &str) -> Att
     copies.retain(|(node, _)| *node != group.me());
     let stays = |(node, copy): &(NodeId, Result<Bytes, Status>)| match copy {
         Ok(_) => true,
+        // It lags, perhaps for want of a snapshot from this replica. It can elect another leader.
+        Err(status) if status.code() == Code::OutOfRange => true,
         Err(status) => status.code() == Code::DataLoss && *node > group.me(),
     };
     if !copies.iter().all(stays) || copies.iter().all(|(_, copy)| copy.is_err()) {
