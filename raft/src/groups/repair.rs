@@ -145,7 +145,7 @@ async fn good_copy(group: &Group, number: u64, damaged: &Stored) -> Attempt<Byte
 }
 
 /// Has a snapshot replace a replica that patches cannot repair. That takes it out of service, so
-/// all other members must answer, and one must have the last of the affected payloads. Replicas
+/// all other voters must answer, and one must have the last of the affected payloads. Replicas
 /// with the same damage take turns, the lowest node id first.
 pub(super) async fn replace(group: &Group, numbers: &[u64], reason: &str) -> Attempt<RepairState> {
     let is_needed = |number: &&u64| !matches!(group.payload(**number), Ok(None));
@@ -153,7 +153,9 @@ pub(super) async fn replace(group: &Group, numbers: &[u64], reason: &str) -> Att
         return Ok(RepairState::Obsolete);
     };
     let mut copies: Vec<_> = group.copies(number).collect().await;
-    copies.retain(|(node, _)| *node != group.me());
+    // A learner may be waiting for a snapshot from this replica.
+    let (voters, _) = group.members();
+    copies.retain(|(node, _)| *node != group.me() && voters.contains(node));
     let stays = |(node, copy): &(NodeId, Result<Bytes, Status>)| match copy {
         Ok(_) => true,
         // It lags, perhaps for want of a snapshot from this replica. It can elect another leader.
