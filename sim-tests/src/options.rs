@@ -45,12 +45,13 @@ pub(crate) struct Options {
 
     /// Only these faults of the schedule, by number; without a number, none.
     #[arg(long, value_delimiter = ',', num_args = 0..)]
+    #[arg(conflicts_with_all = ["seeds", "regressions"])]
     pub(crate) only: Option<Vec<usize>>,
     /// Only these clients, by number.
-    #[arg(long, value_delimiter = ',')]
+    #[arg(long, value_delimiter = ',', conflicts_with_all = ["seeds", "regressions"])]
     pub(crate) clients: Option<Vec<usize>>,
     /// Only so many seconds of load.
-    #[arg(long)]
+    #[arg(long, conflicts_with_all = ["seeds", "regressions"])]
     pub(crate) load: Option<u64>,
 
     /// Makes a failing scenario smaller.
