@@ -10,7 +10,7 @@ use node_core::admission::Marks;
 use node_core::config::{
     Config, HttpOptions, Limits, Partitions, PeerSecurity, REPLACE_AFTER, Saturation,
 };
-use node_s3::{FolderConfig, S3Config, Store, StoreConfig, TierConfig};
+use node_s3::{PrefixConfig, S3Config, Store, StoreConfig, TierConfig};
 use node_sns::config::{Signatures, SnsConfig};
 use raft::group::Timing;
 use raft::groups::ScrubOptions;
@@ -168,7 +168,7 @@ impl Cluster {
 /// An object has about three tiny blocks, and the cache holds two objects.
 fn tier(bucket: Arc<Bucket>) -> TierConfig {
     TierConfig {
-        folder: FolderConfig {
+        prefix: PrefixConfig {
             store: StoreConfig::Custom(bucket),
             bucket: "tier".to_owned(),
             prefix: String::new(),

@@ -183,10 +183,10 @@ impl Source {
 
     /// Fails unless the nodes will look for tiered objects where this restore puts them.
     async fn check_tier(&self, nodes: &Nodes) -> anyhow::Result<()> {
-        let Storage::Bucket(folder) = self.tier.storage()? else {
+        let Storage::Bucket(prefix) = self.tier.storage()? else {
             return Ok(());
         };
-        let ours = folder.child(&nodes.about.cluster).location();
+        let ours = prefix.child(&nodes.about.cluster).location();
         for node in &nodes.about.members {
             let ask = async || {
                 let about = nodes.describe(node, GroupId::CATALOG.0).await?;

@@ -11,7 +11,7 @@ use std::time::Duration;
 use anyhow::{Context, anyhow};
 use bytes::Bytes;
 use node_cluster::cluster::identity::{read, replace};
-use node_s3::{Folder, FolderConfig};
+use node_s3::{PrefixClient, PrefixConfig};
 use raft::env::Env;
 
 /// No tiered object is larger.
@@ -21,7 +21,7 @@ const PAUSES_MS: [u64; 5] = [200, 1_000, 3_000, 6_000, 10_000];
 
 pub(super) enum Storage {
     Directory(Env, PathBuf),
-    Bucket(Folder),
+    Bucket(PrefixClient),
 }
 
 impl Storage {
@@ -32,7 +32,7 @@ impl Storage {
         region: Option<&str>,
         credentials: Option<&Path>,
     ) -> anyhow::Result<Storage> {
-        let config = FolderConfig::from_flags(flags, url, region, credentials);
+        let config = PrefixConfig::from_flags(flags, url, region, credentials);
         Ok(Storage::Bucket(config.map_err(anyhow::Error::msg)?.open(env)))
     }
 
@@ -54,7 +54,7 @@ impl Storage {
     pub(super) async fn put(&self, key: &str, bytes: Bytes) -> anyhow::Result<()> {
         let (parent, name) = key.rsplit_once('/').unwrap_or(("", key));
         match self {
-            Storage::Bucket(folder) => retry(key, || folder.put(key, bytes.clone())).await,
+            Storage::Bucket(prefix) => retry(key, || prefix.put(key, bytes.clone())).await,
             Storage::Directory(env, root) => {
                 let name = name.to_owned();
                 let write = move |env: &Env, path: &Path| replace(env, path, &name, &bytes);
@@ -65,7 +65,7 @@ impl Storage {
 
     pub(super) async fn get(&self, key: &str) -> anyhow::Result<Option<Bytes>> {
         match self {
-            Storage::Bucket(folder) => retry(key, || folder.get(key, None, OBJECT_BYTES_MAX)).await,
+            Storage::Bucket(prefix) => retry(key, || prefix.get(key, None, OBJECT_BYTES_MAX)).await,
             Storage::Directory(env, root) => {
                 Ok(on_disk(env, root.join(key), read).await?.map(Bytes::from))
             }
@@ -74,7 +74,7 @@ impl Storage {
 
     pub(super) async fn delete(&self, key: &str) -> anyhow::Result<()> {
         match self {
-            Storage::Bucket(folder) => retry(key, || folder.delete(key)).await,
+            Storage::Bucket(prefix) => retry(key, || prefix.delete(key)).await,
             Storage::Directory(env, root) => {
                 on_disk(env, root.join(key), |_, path| std::fs::remove_file(path)).await
             }
@@ -83,8 +83,8 @@ impl Storage {
 
     /// The names in a subdirectory, or under a prefix.
     pub(super) async fn list(&self, parent: &str) -> anyhow::Result<BTreeSet<String>> {
-        let folder = match self {
-            Storage::Bucket(folder) => folder.child(parent),
+        let prefix = match self {
+            Storage::Bucket(prefix) => prefix.child(parent),
             Storage::Directory(env, root) => {
                 let paths =
                     on_disk(env, root.join(parent), |env, path| env.disk.list(path)).await?;
@@ -95,7 +95,7 @@ impl Storage {
         let mut names = BTreeSet::<String>::new();
         loop {
             let (count, after) = (names.len(), names.last().cloned().unwrap_or_default());
-            let page = retry(parent, || folder.list("", &after)).await?;
+            let page = retry(parent, || prefix.list("", &after)).await?;
             names.extend(page.into_iter().map(|(name, _)| name));
             if names.len() == count {
                 return Ok(names);

@@ -23,7 +23,7 @@ pub struct S3Config {
 #[derive(Clone, Debug)]
 pub struct TierConfig {
     /// Where the objects are. It must be the same on all nodes.
-    pub folder: FolderConfig,
+    pub prefix: PrefixConfig,
     /// How long blocks stay on disks that have room.
     pub local_retention: Duration,
     /// The size of a full object.
@@ -34,9 +34,9 @@ pub struct TierConfig {
     pub delete_after: Duration,
 }
 
-/// Where a folder is.
+/// A key prefix in a bucket, and the store that has it.
 #[derive(Clone, Debug)]
-pub struct FolderConfig {
+pub struct PrefixConfig {
     /// The store.
     pub store: StoreConfig,
     /// The bucket, which must exist.

@@ -11,25 +11,25 @@ use raft::command::catalog::{QuotaExceeded, ResourceKey};
 mod bucket;
 mod config;
 mod events;
-mod folder;
 mod gateway;
 mod metrics;
 mod objects;
 mod ops;
 mod outline;
 mod permissions;
+mod prefix;
 mod slots;
 mod store;
 mod tier;
 mod transfer;
 
-pub use config::{FolderConfig, S3Config, StoreConfig, TierConfig};
-pub use folder::Folder;
+pub use config::{PrefixConfig, S3Config, StoreConfig, TierConfig};
 use gateway::Gateway;
 pub use metrics::METRICS;
 use metrics::TRANSFER_SLOTS;
 pub use objects::Objects;
 pub use outline::buckets_of;
+pub use prefix::PrefixClient;
 pub use store::{Directory, ObjectInfo, RemoteConfig, Store, StoreRequest, ask};
 pub use tier::is_whole_object;
 

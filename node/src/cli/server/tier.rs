@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use clap::Args;
 use node_core::config::errors::ConfigErrors;
-use node_s3::{FolderConfig, TierConfig};
+use node_s3::{PrefixConfig, TierConfig};
 use serde::Deserialize;
 
 const DAY: u64 = 24 * 60 * 60;
@@ -80,14 +80,14 @@ impl TierFlags {
         });
         let url = self.tier_url.as_deref().filter(|url| !url.is_empty())?;
         let (region, file) = (self.tier_region.as_deref(), self.tier_credentials_file.as_deref());
-        let folder = FolderConfig::from_flags("tier", url, region, file);
-        let folder = folder.map_err(|message| wrong.add(message)).ok()?;
+        let prefix = PrefixConfig::from_flags("tier", url, region, file);
+        let prefix = prefix.map_err(|message| wrong.add(message)).ok()?;
         let mut number = |flag: &str, given: Option<u64>, default, range| {
             wrong.within(&format!("--tier-{flag}"), given.unwrap_or(default), range)
         };
         let mut time = |flag, given| Duration::from_secs(number(flag, given, DAY, 0..=3650 * DAY));
         Some(TierConfig {
-            folder,
+            prefix,
             local_retention: time("local-retention-seconds", self.tier_local_retention_seconds),
             delete_after: time("delete-after-seconds", self.tier_delete_after_seconds),
             object_bytes: number(

@@ -1,6 +1,6 @@
 //! Deletes dead objects: expired ones, orphans of failed uploads, and those of deleted groups.
 //!
-//! Each node lists the cluster's folder, and skips the groups that other nodes clean. It deletes
+//! Each node lists the cluster's prefix, and skips the groups that other nodes clean. It deletes
 //! only what committed state proves dead forever, so an outdated replica merely deletes later.
 //! The grace period is counted in memory, and starts again with the node.
 
@@ -73,7 +73,7 @@ impl Cleaner {
         let (dead, mut errors) = (findings.dead.iter(), Vec::<String>::new());
         let due = dead.filter(|(_, since)| since.elapsed() >= self.tier.config.delete_after);
         for (group, object) in Vec::from_iter(due.map(|(name, _)| *name)) {
-            match self.tier.folder.delete(&key(group, object)).await {
+            match self.tier.prefix.delete(&key(group, object)).await {
                 Ok(()) => {
                     findings.dead.remove(&(group, object));
                     self.tier.totals.deletions.succeed(1);
@@ -89,7 +89,7 @@ impl Cleaner {
         let (mut marker, mut group, mut listed) = (String::new(), GroupId::CATALOG, Vec::new());
         let (mut is_mine, mut mine) = (false, BTreeSet::new());
         loop {
-            let page = self.tier.folder.list("", &marker).await?;
+            let page = self.tier.prefix.list("", &marker).await?;
             let Some((last, _)) = page.last() else { break };
             if *last <= marker {
                 return Err("the store lists keys out of order".into());

@@ -16,8 +16,8 @@ use raft::machine::tier::{ObjectId, ObjectRef};
 use raft::types::GroupId;
 
 use crate::config::TierConfig;
-use crate::folder::Folder;
 use crate::metrics::TierTotals;
+use crate::prefix::PrefixClient;
 
 mod cleaner;
 mod reader;
@@ -35,8 +35,8 @@ pub(crate) struct Tiering {
 /// What the uploader, the reader and the cleaner share.
 struct Tier {
     config: TierConfig,
-    /// This cluster's part of the configured folder.
-    folder: Folder,
+    /// This cluster's part of the configured prefix.
+    prefix: PrefixClient,
     totals: Arc<TierTotals>,
 }
 
@@ -48,7 +48,7 @@ impl Tiering {
             assert!(!cluster.is_empty(), "services start after the node has joined");
             Arc::new(Tier {
                 config: config.clone(),
-                folder: config.folder.open(&backend.env).child(&cluster),
+                prefix: config.prefix.open(&backend.env).child(&cluster),
                 totals: totals.clone(),
             })
         });

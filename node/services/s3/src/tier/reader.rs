@@ -49,7 +49,7 @@ pub(super) struct Reader {
 
 impl Bucket for Reader {
     fn location(&self) -> Option<String> {
-        Some(self.tier.folder.location())
+        Some(self.tier.prefix.location())
     }
 
     fn complete<'a>(&'a self, group: GroupId, read: &'a mut RemoteRead) -> BoxFuture<'a, bool> {
@@ -190,7 +190,7 @@ async fn download(
     let length = PAGE_BYTES.min(object_bytes - number * PAGE_BYTES) + overhead;
     let key = key(group, object);
     let stored = tier
-        .folder
+        .prefix
         .get(&key, Some(start..start + length), length as usize);
     let stored = timeout(FETCH_TIMEOUT, stored)
         .await

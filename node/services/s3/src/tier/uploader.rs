@@ -202,7 +202,7 @@ impl Uploader {
         let name = key(group.id(), upload.id());
         let (object, command) = self.build(group, upload, bytes).await?;
         let bytes = object.len();
-        match self.tier.folder.put(&name, object).await {
+        match self.tier.prefix.put(&name, object).await {
             Err(error) if !planted(Bug::TieredUnwritten) => {
                 self.tier
                     .totals

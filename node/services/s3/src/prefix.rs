@@ -14,7 +14,7 @@ use api_wire::protocol::Body;
 use bytes::Bytes;
 use raft::env::{Env, Io};
 
-use crate::config::{FolderConfig, StoreConfig};
+use crate::config::{PrefixConfig, StoreConfig};
 use crate::store::{self, RemoteConfig, Store, StoreRequest};
 
 /// The timeout of a call, without the time for its data.
@@ -22,7 +22,7 @@ const TIMEOUT: Duration = Duration::from_secs(30);
 /// A slower transfer times out.
 const BYTES_PER_SECOND_MIN: usize = 256 << 10;
 
-impl FolderConfig {
+impl PrefixConfig {
     /// Parses `http(s)://HOST[:PORT]/BUCKET[/PREFIX]`. See [`RemoteConfig::from_flags`].
     ///
     /// # Errors
@@ -32,7 +32,7 @@ impl FolderConfig {
         url: &str,
         region: Option<&str>,
         credentials_file: Option<&Path>,
-    ) -> Result<FolderConfig, String> {
+    ) -> Result<PrefixConfig, String> {
         let parts = Vec::from_iter(url.trim_end_matches('/').split('/'));
         let is_plain = |name: &&str| {
             name.starts_with(|c: char| c.is_ascii_alphanumeric())
@@ -48,7 +48,7 @@ impl FolderConfig {
                 let remote = RemoteConfig::from_flags(flags, &endpoint, region, credentials_file);
                 let flag = format!("--{flags}-endpoint");
                 let reword = |error: String| error.replace(&flag, &format!("the {flags} store"));
-                Ok(FolderConfig {
+                Ok(PrefixConfig {
                     store: StoreConfig::Remote(remote.map_err(reword)?),
                     bucket: (*bucket).to_owned(),
                     prefix: prefix.join("/"),
@@ -62,8 +62,8 @@ impl FolderConfig {
     }
 
     /// A client with its own connections.
-    pub fn open(&self, env: &Env) -> Folder {
-        let root = Folder {
+    pub fn open(&self, env: &Env) -> PrefixClient {
+        let root = PrefixClient {
             store: self.store.open(env),
             io: env.io.clone(),
             bucket: self.bucket.clone(),
@@ -73,9 +73,9 @@ impl FolderConfig {
     }
 }
 
-/// A client of a folder. Keys are relative to it.
+/// A client of a prefix. Keys are relative to it.
 #[derive(Clone)]
-pub struct Folder {
+pub struct PrefixClient {
     store: Arc<dyn Store>,
     io: Io,
     bucket: String,
@@ -83,14 +83,14 @@ pub struct Folder {
     prefix: String,
 }
 
-impl Folder {
+impl PrefixClient {
     /// Its bucket and prefix. The host is left out, because one store may have several names.
     pub fn location(&self) -> String {
         format!("{}/{}", self.bucket, self.prefix)
     }
 
-    /// A folder inside this one.
-    pub fn child(&self, path: &str) -> Folder {
+    /// A prefix inside this one.
+    pub fn child(&self, path: &str) -> PrefixClient {
         let mut child = self.clone();
         for name in path.split('/').filter(|name| !name.is_empty()) {
             child.prefix.extend([name, "/"]);
