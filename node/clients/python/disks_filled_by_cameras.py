@@ -51,7 +51,8 @@ def parked_streams_count():
 def one_follower_stops_cameras_before_its_disk_is_full(stream):
     leads = leader(nodes, stream)
     follower = next(node for node in nodes if node is not leads)
-    until("the camera to be throttled", lambda: follower.fill_to(88) or is_throttled(stream))
+    # The watermarks are 70 % and 90 % here. The pressure causes checkpoints, which must fit below the second.
+    until("the camera to be throttled", lambda: follower.fill_to(78) or is_throttled(stream))
     assert not follower.is_full() and queue.send(100)
     follower.empty()
     until("the camera to have room", lambda: not is_throttled(stream))

@@ -218,6 +218,10 @@ fn a_majority_with_room_goes_on_and_the_largest_queue_is_throttled_first() {
 
 #[test]
 fn cameras_are_throttled_at_their_share_and_queues_are_not() {
-    let flags = ["--video-disk-bytes", "4194304", "--park-after-seconds", "2"];
+    let flags = [
+        "--video-disk-bytes=4194304",
+        "--disk-low-percent=70",
+        "--park-after-seconds=2",
+    ];
     passes_on_small_disks("disks_filled_by_cameras.py", &flags);
 }
