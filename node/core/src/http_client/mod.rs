@@ -13,7 +13,7 @@ use bytes::Bytes;
 use http::header::{AUTHORIZATION, HeaderMap, HeaderValue, USER_AGENT};
 use http::{Method, Request, StatusCode, Uri};
 use http_body_util::Full;
-use hyper_util::client::legacy::{Builder, Client as Pool};
+use hyper_util::client::legacy::{Builder, Client as Pool, ResponseFuture};
 use hyper_util::rt::{TokioExecutor, TokioTimer};
 use raft::env::Net;
 use ring::rand::SystemRandom;
@@ -191,7 +191,7 @@ impl Client {
         limits: AnswerLimits,
     ) -> Result<Answer, String> {
         let answered = tokio::time::timeout(limits.timeout, async {
-            let response = self.0.request(request).await.map_err(|error| reason(&error))?;
+            let response = self.start(request).await.map_err(|error| reason(&error))?;
             let (head, body) = response.into_parts();
             // The connection can be reused only after its body is read.
             let body = read_body(body, limits.bytes_max).await;
@@ -203,6 +203,13 @@ impl Client {
         });
         let too_late = || Err(format!("no response within {} s", limits.timeout.as_secs()));
         answered.await.unwrap_or_else(|_| too_late())
+    }
+
+    /// Not part of `exchange`: an async function is compiled in each crate that awaits it, and
+    /// would take all of hyper's client along.
+    #[inline(never)]
+    fn start(&self, request: Request<Full<Bytes>>) -> ResponseFuture {
+        self.0.request(request)
     }
 }
 
