@@ -181,6 +181,53 @@ async fn a_dead_node_is_replaced() {
     assert_eq!(violations(&traffic.drain().await), Vec::<String>::new());
 }
 
+/// The only node is also the catalog's only voter, so no voter can take over its leadership.
+#[tokio::test(flavor = "multi_thread")]
+async fn the_only_node_is_replaced_by_three() {
+    let mut cluster = Cluster::start(1);
+    let client = client_within(&cluster.endpoint(0), ATTEMPT_LIMIT, CALL_LIMIT);
+    let queue = Queue::create(&client, "moved", VISIBILITY).await;
+    let send = client.send_message().queue_url(&queue.url);
+    send.message_body("kept").send().await.unwrap();
+
+    cluster.operate(0, &["drain", "1"]).unwrap();
+    let new = cluster.add(&[]);
+    cluster.restart(&[new]);
+    let stuck = cluster.operate(0, &["drain", "1", "--wait"]).unwrap_err();
+    assert!(stuck.contains("too few other"), "{stuck}");
+    let others = [cluster.add(&[]), cluster.add(&[])];
+    cluster.restart(&others);
+    poll::until(EVEN_LIMIT, "node 1 to have no replica and no vote", || {
+        let line = node(&cluster.operate(new, &["status"]).ok()?, 1);
+        (line["placed"] == 0 && line["catalog_voter"] == false).then_some(())
+    })
+    .unwrap();
+    cluster.operate(new, &["remove", "1"]).unwrap();
+    cluster.kill(0);
+
+    let client = client_within(&cluster.endpoint(new), ATTEMPT_LIMIT, CALL_LIMIT);
+    Queue::create(&client, "later", VISIBILITY).await;
+    let received = client
+        .receive_message()
+        .queue_url(&queue.url)
+        .send()
+        .await
+        .unwrap();
+    assert_eq!(received.messages()[0].body(), Some("kept"));
+}
+
+#[test]
+fn a_drain_fails_if_no_node_can_take_the_vote() {
+    let cluster = Cluster::start(3);
+    cluster.operate(1, &["drain", "2"]).unwrap();
+    poll::until(EVEN_LIMIT, "the drain to be stuck", || {
+        (node(&cluster.operate(1, &["status"]).ok()?, 2)["stuck"] == true).then_some(())
+    })
+    .unwrap();
+    let stuck = cluster.operate(1, &["drain", "2", "--wait"]).unwrap_err();
+    assert!(stuck.contains("still votes in the catalog"), "{stuck}");
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_that_nobody_can_replace_keeps_what_it_has() {
     let mut cluster = Cluster::start(3);

@@ -36,16 +36,19 @@ impl AdminClient {
             stuck = if line.stuck { stuck + 1 } else { 0 };
             // An unreachable node may only be restarting.
             if line.stuck && (silent.is_empty() || stuck >= STUCK_LOOKS) {
-                let placed = line.placed;
+                let left = match line.placed {
+                    0 => "votes in the catalog".to_owned(),
+                    placed => format!("has {placed} replicas"),
+                };
                 let why = if silent.is_empty() {
-                    "there are too few other nodes to take them".to_owned()
+                    "there are too few other nodes to take over".to_owned()
                 } else {
                     format!(
-                        "there are too few other reachable nodes to take them; nodes {silent:?} are unreachable"
+                        "there are too few other reachable nodes to take over; nodes {silent:?} are unreachable"
                     )
                 };
                 bail!(
-                    "node {node} still has {placed} replicas: {why}. Add a node, or cancel the \
+                    "node {node} still {left}: {why}. Add a node, or cancel the \
                      drain: millrace cluster drain {node} --undo"
                 );
             }

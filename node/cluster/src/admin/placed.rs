@@ -8,6 +8,7 @@ use raft::machine::MachineKind;
 use raft::types::{GroupId, NodeId};
 
 use super::pb;
+use crate::cluster::membership;
 use crate::placement::{plan, planner};
 
 /// Adds the fields that only the catalog knows.
@@ -24,7 +25,11 @@ pub fn complete(status: &mut pb::ClusterStatus, catalog: &CatalogView) {
             node.placed = placed.count() as u64;
         });
         node.catalog_voter = voters.contains(&NodeId(node.id));
-        node.stuck = node.draining && plan::is_stuck(&nodes, &groups, node.id);
+        node.stuck = node.draining
+            && match node.placed {
+                0 => node.catalog_voter && membership::is_stuck(&nodes, &voters),
+                _ => plan::is_stuck(&nodes, &groups, node.id),
+            };
     }
     catalog.read(|c| add_silent(&mut status.groups, c.groups()));
     for group in &mut status.groups {

@@ -17,6 +17,7 @@ use tokio_util::sync::CancellationToken;
 use crate::placement::leader_transfer::{self, TransferError};
 use crate::placement::liveness::Liveness;
 use crate::placement::moves::LAG_MAX;
+use crate::placement::plan::Node;
 
 /// How often the leader compares the members with the registered nodes.
 const INTERVAL: Duration = Duration::from_millis(500);
@@ -131,6 +132,18 @@ impl Members {
         wanted
     }
 
+    /// The voters after the next change. Leadership can only pass to a voter, so if all voters
+    /// leave, their successors first vote beside them. That takes three successors: with fewer, the
+    /// failure of one could cost the majority.
+    fn next_voters(&self) -> BTreeSet<NodeId> {
+        let wanted = self.wanted();
+        let are_enough = wanted.len() >= MIN_KEPT && wanted.is_subset(&self.there);
+        if are_enough && wanted.is_disjoint(&self.voters) {
+            return &wanted | &self.voters;
+        }
+        wanted
+    }
+
     /// Adds nodes of `others` to `chosen` until there are `count`, or none is left. Each one comes
     /// from a zone with the fewest chosen nodes.
     fn spread(
@@ -190,7 +203,7 @@ async fn step(catalog: &CatalogView, members: &Members) -> Result<(), String> {
         tracing::info!(nodes = ?gone, "removing the catalog replicas of removed nodes");
         return group.remove_learners(gone).await;
     }
-    let wanted = members.wanted();
+    let wanted = members.next_voters();
     if wanted == members.voters || wanted.is_empty() {
         return hand_over_if_leaving(catalog, members).await;
     }
@@ -216,6 +229,17 @@ async fn hand_over(catalog: &CatalogView, to: &BTreeSet<NodeId>) -> Result<(), S
     match leader_transfer::hand_over(catalog.group(), catalog.peers(), may_lead).await {
         Ok(_) | Err(TransferError::NobodyReady) => Ok(()),
         Err(error) => Err(error.to_string()),
+    }
+}
+
+/// Whether leaving voters must keep their votes, because too few nodes can take them.
+pub(crate) fn is_stuck(nodes: &[Node], voters: &BTreeSet<NodeId>) -> bool {
+    let open = nodes.iter().filter(|node| node.is_open);
+    let (staying, spare): (Vec<&Node>, _) = open.partition(|n| voters.contains(&NodeId(n.id)));
+    let spare = spare.iter().filter(|node| node.is_there).count();
+    match staying.len() {
+        0 => spare < MIN_KEPT,
+        staying => spare == 0 && staying < voters.len().min(MIN_KEPT),
     }
 }
 

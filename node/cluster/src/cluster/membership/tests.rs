@@ -85,6 +85,38 @@ fn who_goes_votes_until_another_can() {
 }
 
 #[test]
+fn all_voters_can_leave_at_once() {
+    for (old, new) in [(1, 3), (2, 3), (3, 3), (5, 3)] {
+        let all: Vec<u64> = (1..=old + new).collect();
+        let (old, new) = all.split_at(usize::try_from(old).unwrap());
+        let mut members = members_in(&[], &all, old, old, new);
+        members.there = set(old);
+        assert!(
+            members.next_voters().len() <= members.wanted().len(),
+            "the new ones are away"
+        );
+        members.there = set(&all);
+        for _ in 0..3 {
+            let next = members.next_voters();
+            assert!(!next.is_disjoint(&members.voters), "no voter could lead {next:?}");
+            members.level = &members.nodes - &next;
+            members.voters = next;
+        }
+        assert!(
+            members.voters.is_subset(&set(new)),
+            "{old:?}: {:?}",
+            members.voters
+        );
+    }
+}
+
+#[test]
+fn the_only_voter_does_not_share_its_vote_with_one_successor() {
+    let members = members_in(&[], &[1, 2, 3], &[1], &[1], &[2, 3]);
+    assert_eq!(members.next_voters().len(), 1);
+}
+
+#[test]
 fn who_was_removed_votes_no_more() {
     assert_eq!(wanted(&[1, 2], &[], &[1, 2, 3], &[]), [1, 2]);
     assert_eq!(wanted(&[1, 2, 4], &[], &[1, 2, 3], &[4]), [1, 2, 4]);
