@@ -103,7 +103,11 @@ async fn update(
             context.catalog_answer(CatalogOp::SetAttributes(set)).await?,
             error,
         ) {
-            (CatalogAnswer::Resource(record), _) => return Ok(record),
+            (CatalogAnswer::Resource(record), _) => {
+                // Services use keys from the local catalog, and must see the change from now on.
+                context.catch_up().await?;
+                return Ok(record);
+            }
             (_, Some(error)) => return Err(error),
             (CatalogAnswer::Rejected(_), None) => {}
             (other, None) => return Err(unexpected_reply(&other)),
