@@ -90,12 +90,7 @@ pub fn check(call: &Call, operation: sqs::Operation) -> Result<(), ApiError> {
         }
         UntagQueue => {
             let input: sqs::untag_queue::Input = call.decode()?;
-            assert!(
-                input
-                    .keys
-                    .iter()
-                    .all(|key| (1..=128).contains(&key.chars().count()))
-            );
+            assert!(input.keys.iter().all(|key| (1..=128).contains(&key.chars().count())));
         }
     }
     Ok(())
@@ -109,16 +104,9 @@ pub fn queue(queue: &QueueRef) {
         account: AccountId::default_account(),
         region: queue.region.clone(),
     };
-    for endpoint in [
-        "http://localhost:4566",
-        "https://[::1]",
-        "https://example.com/queues",
-    ] {
+    for endpoint in ["http://localhost:4566", "https://[::1]", "https://example.com/queues"] {
         let endpoint = Endpoint::parse(endpoint).expect("it is one");
-        assert_eq!(
-            QueueRef::parse(&queue.url(&endpoint), &caller).as_ref(),
-            Ok(queue)
-        );
+        assert_eq!(QueueRef::parse(&queue.url(&endpoint), &caller).as_ref(), Ok(queue));
     }
 }
 
@@ -151,10 +139,7 @@ pub fn changes(changes: &attributes::Changes, fifo: bool) {
     assert!(first.keys().all(|name| attributes::is_settable(name)));
     current.extend(first);
     current.retain(|_, value| !value.is_empty());
-    let second = changes
-        .clone()
-        .apply_to(&current)
-        .expect("what was right is right again");
+    let second = changes.clone().apply_to(&current).expect("what was right is right again");
     let mut after = current.clone();
     after.extend(second);
     after.retain(|_, value| !value.is_empty());
@@ -188,18 +173,9 @@ fn permission(input: &sqs::add_permission::Input) {
 fn receive(input: &sqs::receive_message::Input) {
     queue(&input.queue);
     assert!((1..=10).contains(&input.messages_max));
-    assert!(
-        input
-            .visibility_timeout_seconds
-            .is_none_or(|seconds| seconds <= 43_200)
-    );
+    assert!(input.visibility_timeout_seconds.is_none_or(|seconds| seconds <= 43_200));
     assert!(input.wait_seconds.is_none_or(|seconds| seconds <= 20));
-    assert!(
-        input
-            .attempt_id
-            .as_ref()
-            .is_none_or(|id| (1..=128).contains(&id.len()))
-    );
+    assert!(input.attempt_id.as_ref().is_none_or(|id| (1..=128).contains(&id.len())));
 }
 
 /// What a message weighs.
@@ -221,11 +197,7 @@ fn bytes(message: &PreparedMessage) -> usize {
     assert!(message.delay_ms <= 900_000);
     assert!(message.group.len() <= 128 && message.deduplication_id.len() <= 128);
     assert!(message.attributes.len() <= 10);
-    assert!(
-        message
-            .attributes
-            .is_sorted_by(|left, right| left.name < right.name)
-    );
+    assert!(message.attributes.is_sorted_by(|left, right| left.name < right.name));
     carried(std::str::from_utf8(&message.body).expect("a body is a text"));
     for attribute in &message.attributes {
         assert!(
@@ -254,8 +226,5 @@ fn tags(tags: &Tags, max: usize) {
 
 /// Replies of the query protocol can hold it as it is.
 fn carried(text: &str) {
-    assert!(
-        body::bad_character(text.as_bytes()).is_none(),
-        "XML cannot hold {text:?}"
-    );
+    assert!(body::bad_character(text.as_bytes()).is_none(), "XML cannot hold {text:?}");
 }

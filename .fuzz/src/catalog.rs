@@ -121,13 +121,8 @@ fn op(recipe: &mut Recipe) -> CatalogOp {
 /// What changes the nodes, and where groups live.
 fn cluster_op(recipe: &mut Recipe) -> CatalogOp {
     match recipe.below(8) {
-        0 => CatalogOp::DrainNode(DrainNode {
-            node_id: recipe.number(),
-            drain: recipe.chance(60),
-        }),
-        1 => CatalogOp::RemoveNode(RemoveNode {
-            node_id: recipe.number(),
-        }),
+        0 => CatalogOp::DrainNode(DrainNode { node_id: recipe.number(), drain: recipe.chance(60) }),
+        1 => CatalogOp::RemoveNode(RemoveNode { node_id: recipe.number() }),
         2 => CatalogOp::AdmitNode(AdmitNode {
             node: recipe.chance(90).then(|| node(recipe.number())),
             above: recipe.number(),
@@ -144,9 +139,7 @@ fn cluster_op(recipe: &mut Recipe) -> CatalogOp {
             epoch: recipe.number(),
             begins_empty: recipe.chance(30),
         }),
-        5 => CatalogOp::EnterEpoch(EnterEpoch {
-            epoch: recipe.number(),
-        }),
+        5 => CatalogOp::EnterEpoch(EnterEpoch { epoch: recipe.number() }),
         6 => CatalogOp::CloseReplicas(CloseReplicas {
             node_id: recipe.number(),
             groups: (0..recipe.below(4)).map(|_| recipe.number()).collect(),

@@ -37,10 +37,7 @@ pub fn some(files: &mut Files, recipe: &mut Recipe) {
 /// Damages one file. `other` is what its bytes may be mixed up with.
 fn damage(bytes: &mut Vec<u8>, other: &[u8], recipe: &mut Recipe) {
     // Most of a file is zeros, where damage shows least.
-    let written = bytes
-        .iter()
-        .rposition(|byte| *byte != 0)
-        .map_or(0, |last| last + 1);
+    let written = bytes.iter().rposition(|byte| *byte != 0).map_or(0, |last| last + 1);
     let reach = if recipe.chance(80) { written } else { bytes.len() };
     let start = recipe.below(reach + 1);
     let length = *recipe.pick(&[1, 8, 64, 512, 4096, 1 << 20]);

@@ -33,21 +33,15 @@ fn not_found(path: &Path) -> io::Error {
 impl MemoryDisk {
     /// A disk with these files.
     pub fn with(files: Files) -> MemoryDisk {
-        let files = files
-            .into_iter()
-            .map(|(path, bytes)| (path, Arc::new(MemoryFile(Mutex::new(bytes)))));
-        MemoryDisk {
-            files: Arc::new(Mutex::new(files.collect())),
-        }
+        let files =
+            files.into_iter().map(|(path, bytes)| (path, Arc::new(MemoryFile(Mutex::new(bytes)))));
+        MemoryDisk { files: Arc::new(Mutex::new(files.collect())) }
     }
 
     /// A copy of all files as they are now.
     pub fn files(&self) -> Files {
         let files = lock(&self.files);
-        files
-            .iter()
-            .map(|(path, file)| (path.clone(), lock(&file.0).clone()))
-            .collect()
+        files.iter().map(|(path, file)| (path.clone(), lock(&file.0).clone())).collect()
     }
 }
 
@@ -67,11 +61,7 @@ impl Disk for MemoryDisk {
 
     fn list(&self, path: &Path) -> io::Result<Vec<PathBuf>> {
         let files = lock(&self.files);
-        Ok(files
-            .keys()
-            .filter(|file| file.parent() == Some(path))
-            .cloned()
-            .collect())
+        Ok(files.keys().filter(|file| file.parent() == Some(path)).cloned().collect())
     }
 
     fn rename(&self, from: &Path, to: &Path) -> io::Result<()> {

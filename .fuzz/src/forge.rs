@@ -15,11 +15,7 @@ pub fn identity(log: u64) -> Vec<u8> {
 /// A segment with a few batches, the first of this number.
 pub fn segment(log: u64, sequence: u64, batch: &mut u64, recipe: &mut Recipe) -> Vec<u8> {
     let mut bytes = vec![0; 4096];
-    let capacity = if recipe.chance(90) {
-        16 * 1024
-    } else {
-        recipe.number()
-    };
+    let capacity = if recipe.chance(90) { 16 * 1024 } else { recipe.number() };
     let used = header(b"MILLRSEG", &[log, sequence, capacity]);
     bytes[..used.len()].copy_from_slice(&used);
     let salt = ((log ^ (log >> 32)) as u32).wrapping_add(sequence as u32);
@@ -30,11 +26,7 @@ pub fn segment(log: u64, sequence: u64, batch: &mut u64, recipe: &mut Recipe) ->
             put_batch(&mut bytes, salt, *batch, recipe);
         }
         bytes.resize(bytes.len().next_multiple_of(8), 0);
-        *batch = if recipe.chance(95) {
-            batch.wrapping_add(1)
-        } else {
-            recipe.number()
-        };
+        *batch = if recipe.chance(95) { batch.wrapping_add(1) } else { recipe.number() };
     }
     let length = if recipe.chance(95) { 16 * 1024 } else { bytes.len() };
     bytes.resize(length.max(bytes.len()), 0);
@@ -58,11 +50,7 @@ fn put_batch(bytes: &mut Vec<u8>, salt: u32, number: u64, recipe: &mut Recipe) {
         put_record(&mut records, salt, recipe);
     }
     let says = |right: usize, recipe: &mut Recipe| {
-        if recipe.chance(95) {
-            right as u32
-        } else {
-            recipe.small_number()
-        }
+        if recipe.chance(95) { right as u32 } else { recipe.small_number() }
     };
     let mut content = b"MRba".to_vec();
     content.extend(number.to_le_bytes());
@@ -74,11 +62,7 @@ fn put_batch(bytes: &mut Vec<u8>, salt: u32, number: u64, recipe: &mut Recipe) {
 
 fn put_record(bytes: &mut Vec<u8>, salt: u32, recipe: &mut Recipe) {
     let body = recipe.bytes();
-    let length = if recipe.chance(95) {
-        body.len() as u32
-    } else {
-        recipe.small_number()
-    };
+    let length = if recipe.chance(95) { body.len() as u32 } else { recipe.small_number() };
     let mut content = length.to_le_bytes().to_vec();
     content.extend(recipe.number().to_le_bytes());
     content.extend(recipe.number().to_le_bytes());

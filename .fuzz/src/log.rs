@@ -71,9 +71,7 @@ impl Log {
     pub fn state(&self) -> State {
         let group = |id| {
             let log = self.wal.group(id);
-            let run = log
-                .read(0..u64::MAX, usize::MAX)
-                .expect("what was found can be read");
+            let run = log.read(0..u64::MAX, usize::MAX).expect("what was found can be read");
             assert_eq!(run.bodies.len() as u64, log.range().end - log.range().start);
             Group {
                 first: if run.bodies.is_empty() { 0 } else { run.first.0 },
@@ -111,8 +109,7 @@ impl Log {
         match recipe.below(16) {
             0 => {
                 let (done, result) = done();
-                log.save_vote(Bytes::copy_from_slice(&[recipe.byte()]), done)
-                    .expect("it works");
+                log.save_vote(Bytes::copy_from_slice(&[recipe.byte()]), done).expect("it works");
                 self.work.run_all();
                 assert!(matches!(taken(&result), Some(Ok(()))), "it is on disk");
             }
@@ -177,9 +174,7 @@ fn between(before: State, after: &State) -> Vec<State> {
         let had = states[0].get(id).map_or(0, |group| group.entries.len());
         for length in had + 1..entries.len() {
             let mut state = after.clone();
-            state
-                .entry(*id)
-                .and_modify(|group| group.entries.truncate(length));
+            state.entry(*id).and_modify(|group| group.entries.truncate(length));
             states.push(state);
         }
     }

@@ -27,26 +27,18 @@ pub fn command(recipe: &mut Recipe) -> Bytes {
 
 fn op(recipe: &mut Recipe) -> QueueOp {
     match recipe.below(13) {
-        0..=2 => QueueOp::Send(Send {
-            entries: many(recipe, entry),
-        }),
+        0..=2 => QueueOp::Send(Send { entries: many(recipe, entry) }),
         3..=5 => QueueOp::Receive(Receive {
             max: recipe.small_number(),
             visibility_ms: span(recipe),
             receives_max: recipe.small_number(),
             dead_letters: (0..recipe.number() % 4).map(|_| recipe.number()).collect(),
-            attempt: if recipe.chance(50) {
-                String::new()
-            } else {
-                recipe.below(4).to_string()
-            },
+            attempt: if recipe.chance(50) { String::new() } else { recipe.below(4).to_string() },
             again: recipe.chance(10),
             partitions: 1,
             ..Receive::default()
         }),
-        6 => QueueOp::Delete(Delete {
-            receipts: many(recipe, receipt),
-        }),
+        6 => QueueOp::Delete(Delete { receipts: many(recipe, receipt) }),
         7 => QueueOp::ChangeVisibility(ChangeVisibility {
             entries: many(recipe, |recipe| VisibilityEntry {
                 receipt: recipe.chance(90).then(|| receipt(recipe)),
@@ -72,9 +64,7 @@ fn op(recipe: &mut Recipe) -> QueueOp {
             returned: recipe.chance(50),
         }),
         11 => QueueOp::Fence(Fence {}),
-        _ if recipe.chance(20) => QueueOp::Purge(Purge {
-            forced: recipe.chance(50),
-        }),
+        _ if recipe.chance(20) => QueueOp::Purge(Purge { forced: recipe.chance(50) }),
         _ => QueueOp::Move(Move {
             task: recipe.number(),
             messages: many(recipe, |recipe| Moved {
@@ -113,10 +103,7 @@ fn incoming(recipe: &mut Recipe) -> Incoming {
 }
 
 fn receipt(recipe: &mut Recipe) -> Receipt {
-    Receipt {
-        sequence: recipe.number(),
-        delivery: recipe.small_number(),
-    }
+    Receipt { sequence: recipe.number(), delivery: recipe.small_number() }
 }
 
 /// Milliseconds, mostly those at which something happens.

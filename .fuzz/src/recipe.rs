@@ -23,10 +23,7 @@ impl<'a> Recipe<'a> {
     /// A number below `end`, which is at least 1.
     pub fn below(&mut self, end: usize) -> usize {
         let bytes = if end <= 256 { 1 } else { 4 };
-        let number = self
-            .take(bytes)
-            .iter()
-            .fold(0, |sum, byte| sum << 8 | usize::from(*byte));
+        let number = self.take(bytes).iter().fold(0, |sum, byte| sum << 8 | usize::from(*byte));
         number % end
     }
 
@@ -34,15 +31,9 @@ impl<'a> Recipe<'a> {
     pub fn number(&mut self) -> u64 {
         match self.byte() {
             small @ 0..224 => u64::from(small % 16),
-            224..240 => self
-                .take(3)
-                .iter()
-                .fold(0, |sum, byte| sum << 8 | u64::from(*byte)),
+            224..240 => self.take(3).iter().fold(0, |sum, byte| sum << 8 | u64::from(*byte)),
             240..248 => u64::MAX - u64::from(self.byte() % 4),
-            _ => self
-                .take(8)
-                .iter()
-                .fold(0, |sum, byte| sum << 8 | u64::from(*byte)),
+            _ => self.take(8).iter().fold(0, |sum, byte| sum << 8 | u64::from(*byte)),
         }
     }
 

@@ -25,11 +25,7 @@ pub struct History {
 impl History {
     /// A history of a machine of this kind.
     pub fn new(kind: MachineKind) -> History {
-        History {
-            kind,
-            now: 1_000_000,
-            first_ms: None,
-        }
+        History { kind, now: 1_000_000, first_ms: None }
     }
 
     /// The next batch for this machine.
@@ -56,12 +52,7 @@ impl History {
         if is_first && self.kind == MachineKind::Catalog {
             commands.insert(0, catalog::first_node());
         }
-        Batch {
-            now_ms: self.now,
-            seed: 42,
-            commands,
-            ..Batch::default()
-        }
+        Batch { now_ms: self.now, seed: 42, commands, ..Batch::default() }
     }
 }
 
@@ -69,9 +60,7 @@ impl History {
 pub fn of(machine: &Machine) -> Rows {
     let rows = machine.rows();
     assert!(rows.is_sorted_by(|left, right| left.key < right.key));
-    rows.into_iter()
-        .map(|row| (row.key, row.value.encode()))
-        .collect()
+    rows.into_iter().map(|row| (row.key, row.value.encode())).collect()
 }
 
 /// Puts a delta on top of what is stored.
@@ -98,11 +87,7 @@ pub fn look(machine: &Machine, now: u64) {
         assert!(queue.visible_count(now) <= counts.visible);
         assert_eq!(queue.stats(now, usize::MAX).counts, counts);
         let _ = queue.stats(now, 1);
-        let _ = (
-            queue.next_change(now),
-            queue.oldest_sent(),
-            queue.approximate_bytes(),
-        );
+        let _ = (queue.next_change(now), queue.oldest_sent(), queue.approximate_bytes());
         let _ = (queue.move_progress(1), queue.movable(10).read());
     }
     if let Some(topic) = machine.as_topic() {
@@ -116,11 +101,8 @@ pub fn look(machine: &Machine, now: u64) {
         let _ = machine.parked_messages(now);
     }
     if let Some(shard) = machine.as_shard() {
-        let everything = ReadRecords {
-            records_max: u32::MAX,
-            bytes_max: u64::MAX,
-            ..ReadRecords::default()
-        };
+        let everything =
+            ReadRecords { records_max: u32::MAX, bytes_max: u64::MAX, ..ReadRecords::default() };
         let span = shard.span(now);
         if let Ok(found) = shard.read(&everything, now).read() {
             let indexes = found.records.iter().map(|record| record.index);
@@ -137,10 +119,7 @@ pub fn look(machine: &Machine, now: u64) {
         for queue in catalog.all(ResourceType::Queue) {
             let key = queue.key.clone().unwrap_or_default();
             let _ = catalog.dead_letter_sources(&key, Some("a")).count();
-            let named = ResourceKey {
-                name: "o".to_owned(),
-                ..key
-            };
+            let named = ResourceKey { name: "o".to_owned(), ..key };
             let _ = catalog.resources(&named, Some("orders")).count();
         }
     }

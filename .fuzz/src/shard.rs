@@ -40,9 +40,7 @@ fn op(recipe: &mut Recipe) -> ShardOp {
             bytes_max: recipe.number(),
         }),
         4 => ShardOp::Read(question(recipe)),
-        5 => ShardOp::Put(PutRecords {
-            entries: vec![entry(recipe); MANY],
-        }),
+        5 => ShardOp::Put(PutRecords { entries: vec![entry(recipe); MANY] }),
         _ => ShardOp::Put(PutRecords {
             entries: (0..recipe.below(4)).map(|_| entry(recipe)).collect(),
         }),

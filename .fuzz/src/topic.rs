@@ -39,23 +39,14 @@ fn op(recipe: &mut Recipe, ids: &[Bytes]) -> TopicOp {
             replay: recipe.chance(20).then(|| replay(recipe)),
             ..Subscribe::default()
         }),
-        1 => TopicOp::Confirm(Confirm {
-            token: token(recipe),
-            authenticated: recipe.chance(50),
-        }),
+        1 => TopicOp::Confirm(Confirm { token: token(recipe), authenticated: recipe.chance(50) }),
         2 => TopicOp::SetSubscription(SetSubscription {
             id: id(recipe, ids),
             replay: recipe.chance(50).then(|| replay(recipe)),
             ..SetSubscription::default()
         }),
-        3 => TopicOp::Unsubscribe(Unsubscribe {
-            id: id(recipe, ids),
-            token: token(recipe),
-        }),
-        4 => TopicOp::List(List {
-            max: recipe.small_number(),
-            ..List::default()
-        }),
+        3 => TopicOp::Unsubscribe(Unsubscribe { id: id(recipe, ids), token: token(recipe) }),
+        4 => TopicOp::List(List { max: recipe.small_number(), ..List::default() }),
         5 => TopicOp::Configure(Configure {
             version: recipe.number(),
             deduplicate_by_group: recipe.chance(50),
@@ -75,10 +66,7 @@ fn op(recipe: &mut Recipe, ids: &[Bytes]) -> TopicOp {
 }
 
 fn grown(recipe: &mut Recipe) -> Grown {
-    Grown {
-        subscription: behind(recipe).subscription,
-        last_partition: recipe.number(),
-    }
+    Grown { subscription: behind(recipe).subscription, last_partition: recipe.number() }
 }
 
 fn subscription(recipe: &mut Recipe) -> Subscription {
@@ -107,17 +95,11 @@ fn token(recipe: &mut Recipe) -> String {
 }
 
 fn replay(recipe: &mut Recipe) -> Replay {
-    Replay {
-        from_ms: recipe.number(),
-        until_ms: recipe.number(),
-    }
+    Replay { from_ms: recipe.number(), until_ms: recipe.number() }
 }
 
 fn behind(recipe: &mut Recipe) -> Behind {
-    Behind {
-        subscription: u64::from(recipe.small_number()),
-        done: recipe.number(),
-    }
+    Behind { subscription: u64::from(recipe.small_number()), done: recipe.number() }
 }
 
 fn entry(recipe: &mut Recipe) -> PublishEntry {

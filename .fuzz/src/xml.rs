@@ -3,9 +3,7 @@
 
 /// What is wrong with a document.
 pub fn check(document: &str) -> Result<(), &'static str> {
-    let mut rest = document
-        .strip_prefix("<?xml version=\"1.0\"?>")
-        .ok_or("no declaration")?;
+    let mut rest = document.strip_prefix("<?xml version=\"1.0\"?>").ok_or("no declaration")?;
     let mut open: Vec<&str> = Vec::new();
     while let Some(at) = rest.find('<') {
         text(&rest[..at])?;
@@ -28,11 +26,7 @@ pub fn check(document: &str) -> Result<(), &'static str> {
             return Err("something behind the root");
         }
     }
-    if open.is_empty() && rest.is_empty() {
-        Ok(())
-    } else {
-        Err("no end")
-    }
+    if open.is_empty() && rest.is_empty() { Ok(()) } else { Err("no end") }
 }
 
 fn text(text: &str) -> Result<(), &'static str> {

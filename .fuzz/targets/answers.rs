@@ -46,10 +46,7 @@ fuzz_target!(|body: &[u8]| {
 });
 
 fn firehose(headers: &HeaderMap, body: &[u8]) {
-    let records = [0, 1].map(|subsequence| Record {
-        subsequence,
-        ..Record::default()
-    });
+    let records = [0, 1].map(|subsequence| Record { subsequence, ..Record::default() });
     let refusal = endpoint::acknowledged("id", StatusCode::BAD_REQUEST, body);
     let mut failures = vec![refusal.expect_err("only 200 acknowledges")];
     failures.extend(endpoint::acknowledged("id", StatusCode::OK, body).err());

@@ -22,12 +22,8 @@ const GROUP: GroupId = GroupId(7);
 const DIRECTORY: &str = "/letters";
 const BATCHES_MAX: usize = 16;
 /// So small that chunks and files come and go all the time.
-const OPTIONS: BlobOptions = BlobOptions {
-    bytes_min: 200,
-    chunk_span: 6,
-    file_bytes: 1_000,
-    front: 1,
-};
+const OPTIONS: BlobOptions =
+    BlobOptions { bytes_min: 200, chunk_span: 6, file_bytes: 1_000, front: 1 };
 
 fuzz_target!(|data: &[u8]| {
     let mut recipe = Recipe(data);

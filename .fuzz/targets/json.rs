@@ -5,9 +5,5 @@
 use libfuzzer_sys::{Corpus, fuzz_target};
 
 fuzz_target!(|data: &[u8]| -> Corpus {
-    if fuzz::request::check(data, false) {
-        Corpus::Keep
-    } else {
-        Corpus::Reject
-    }
+    if fuzz::request::check(data, false) { Corpus::Keep } else { Corpus::Reject }
 });

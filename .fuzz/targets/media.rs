@@ -20,10 +20,8 @@ fuzz_target!(|data: &[u8]| {
             for (fragment, summary) in &whole.fragments {
                 let mut frames = frames::frames(&tracks, &track, fragment).unwrap_or_default();
                 frames::repeat_parameter_sets(&track, &mut frames);
-                let placement = mp4::Placement {
-                    cluster_ms: 0,
-                    span_ms: 0..summary.duration_ms as i64,
-                };
+                let placement =
+                    mp4::Placement { cluster_ms: 0, span_ms: 0..summary.duration_ms as i64 };
                 drop(mp4::segment_head(&track, &frames, &placement, 1));
                 clip.add(&track, &frames, &placement);
             }
@@ -42,11 +40,7 @@ struct Outcome {
 fn split(data: &[u8], piece_bytes: usize) -> Outcome {
     let (mut splitter, mut outcome) = (Splitter::default(), Outcome::default());
     let mut open = None;
-    for mut piece in data
-        .chunks(piece_bytes)
-        .map(Bytes::copy_from_slice)
-        .chain([Bytes::new()])
-    {
+    for mut piece in data.chunks(piece_bytes).map(Bytes::copy_from_slice).chain([Bytes::new()]) {
         if piece.is_empty() {
             splitter.finish();
         }

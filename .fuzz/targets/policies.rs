@@ -18,12 +18,7 @@ fuzz_target!(|bytes: &[u8]| {
     fuzz::memory::limit_to_request(bytes.len());
     let text = String::from_utf8_lossy(bytes);
     let (value, document) = text.split_once('\n').unwrap_or(("*", &text));
-    for kind in [
-        PolicyKind::Identity,
-        PolicyKind::Resource,
-        PolicyKind::Trust,
-        PolicyKind::Key,
-    ] {
+    for kind in [PolicyKind::Identity, PolicyKind::Resource, PolicyKind::Trust, PolicyKind::Key] {
         let stored = decide(Policy::stored("p", document, kind), kind, value);
         if let Ok(policy) = Policy::parse("p", document, kind) {
             assert_eq!(decide(policy, kind, value), stored);
@@ -36,10 +31,7 @@ fuzz_target!(|bytes: &[u8]| {
         let kind = PolicyKind::Resource;
         let policy = Policy::parse("p", &json!({"Statement": statement}).to_string(), kind);
         let decision = decide(policy.expect("any pattern is valid"), kind, value);
-        assert_eq!(
-            decision.is_explicit_deny(),
-            value == Keys::UNKNOWN || is_like(document, value)
-        );
+        assert_eq!(decision.is_explicit_deny(), value == Keys::UNKNOWN || is_like(document, value));
     }
 });
 

@@ -6,9 +6,5 @@
 use libfuzzer_sys::{Corpus, fuzz_target};
 
 fuzz_target!(|data: &[u8]| -> Corpus {
-    if fuzz::request::check(data, true) {
-        Corpus::Keep
-    } else {
-        Corpus::Reject
-    }
+    if fuzz::request::check(data, true) { Corpus::Keep } else { Corpus::Reject }
 });

@@ -44,10 +44,7 @@ fuzz_target!(|data: &[u8]| {
         rows::store(&mut stored, machine.take_delta());
     }
     // Rows need not be in order: a damaged one may stand under another's key.
-    let rows = machine
-        .rows()
-        .into_iter()
-        .map(|row| (row.key.clone(), row.value.encode()));
+    let rows = machine.rows().into_iter().map(|row| (row.key.clone(), row.value.encode()));
     let again = Machine::load(kind, rows).expect("its own rows can be loaded");
     assert_eq!(again.digest(), machine.digest());
 });

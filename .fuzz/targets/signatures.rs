@@ -17,10 +17,7 @@ fuzz_target!(|bytes: &[u8]| {
         return;
     };
     for normalizes_path in [true, false] {
-        let head = Head {
-            normalizes_path,
-            ..Head::from(&parts)
-        };
+        let head = Head { normalizes_path, ..Head::from(&parts) };
         head.session_token();
         let Ok(signed) = SignedRequest::parse(head) else {
             return;

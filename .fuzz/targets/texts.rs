@@ -40,9 +40,7 @@ fuzz_target!(|data: &[u8]| {
         b'n' => names(&text),
         b'p' => pages(&text),
         b't' => task_handle(&text),
-        b'u' => QueueRef::parse(&text, &call("").caller)
-            .iter()
-            .for_each(bounds::queue),
+        b'u' => QueueRef::parse(&text, &call("").caller).iter().for_each(bounds::queue),
         _ => made(&mut Recipe(rest)),
     }
 });
@@ -77,18 +75,11 @@ fn metric_math(text: &str) {
     };
     let key = Arc::new(MetricKey::new("App", "Jobs", None));
     let points = [(0, 1e300), (60, 0.0), (180, -2.5)];
-    let data = plan
-        .sources()
-        .iter()
-        .enumerate()
-        .map(|(at, source)| match &source.selector {
-            Selector::Search(search) if !search.matches(&key) => Vec::new(),
-            _ => vec![(key.clone(), points[at % 4..].into())],
-        });
-    let window = Window {
-        start_seconds: 0,
-        end_seconds: 300,
-    };
+    let data = plan.sources().iter().enumerate().map(|(at, source)| match &source.selector {
+        Selector::Search(search) if !search.matches(&key) => Vec::new(),
+        _ => vec![(key.clone(), points[at % 4..].into())],
+    });
+    let window = Window { start_seconds: 0, end_seconds: 300 };
     match plan.evaluate(window, &Vec::from_iter(data), &LabelContext::default()) {
         Ok(outputs) => outputs.iter().for_each(|output| {
             assert!(output.points.is_sorted_by(|a, b| a.0 < b.0));
@@ -101,9 +92,7 @@ fn metric_math(text: &str) {
 /// Attributes, one `Name=value` a line.
 fn of_a_queue(text: &str) {
     let pairs = text.lines().filter_map(|line| line.split_once('='));
-    let given: Map = pairs
-        .map(|(name, value)| (name.to_owned(), value.to_owned()))
-        .collect();
+    let given: Map = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
     check_attributes(given);
 }
 

@@ -45,20 +45,12 @@ fuzz_target!(|bytes: &[u8]| {
     assert!(!accepts(keys, &text));
     assert!(!accepts(keys, &join(&[bytes, CLAIMS, &[]])));
     if let Some(given) = KeySet::parse(bytes) {
-        assert!(!accepts(
-            &given,
-            &join(&[br#"{"alg":"RS256"}"#, CLAIMS, &[1; 256]])
-        ));
-        assert!(!accepts(
-            &given,
-            &join(&[br#"{"alg":"ES256"}"#, CLAIMS, &[1; 64]])
-        ));
+        assert!(!accepts(&given, &join(&[br#"{"alg":"RS256"}"#, CLAIMS, &[1; 256]])));
+        assert!(!accepts(&given, &join(&[br#"{"alg":"ES256"}"#, CLAIMS, &[1; 64]])));
     }
     let signed = join(&[br#"{"alg":"ES256"}"#, bytes]);
     if Token::parse(&format!("{signed}.")).is_ok() {
-        let signature = pair
-            .sign(&SystemRandom::new(), signed.as_bytes())
-            .expect("it can sign");
+        let signature = pair.sign(&SystemRandom::new(), signed.as_bytes()).expect("it can sign");
         accepts(keys, &format!("{signed}.{}", BASE64.encode(signature)));
     }
 });

@@ -35,11 +35,8 @@ fuzz_target!(|data: &[u8]| {
     }
     // Segments are given back for what later ones say. If those are lost, an end of the log is all
     // there is.
-    let is_known = if has_its_beginning {
-        states.contains(&found)
-    } else {
-        log::is_made_of(&found, &states)
-    };
+    let is_known =
+        if has_its_beginning { states.contains(&found) } else { log::is_made_of(&found, &states) };
     assert!(is_known, "it never said {found:#?}, but {states:#?}");
     goes_on(log, &disk, found);
 });

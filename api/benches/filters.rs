@@ -62,10 +62,7 @@ fn filtering(criterion: &mut Criterion) {
                 "items": [{{"id": 1, "name": "{}"}}]}}"#,
             "x".repeat(500)
         );
-        let message = Published {
-            attributes: &attributes,
-            body: body.as_bytes(),
-        };
+        let message = Published { attributes: &attributes, body: body.as_bytes() };
         for scope in [Scope::MessageAttributes, Scope::MessageBody] {
             let matcher = matcher(scope, policy);
             group.bench_function(format!("{scope}, {name}"), |bench| {

@@ -129,13 +129,11 @@ pub fn body_bytes_max(head: &Parts) -> Option<usize> {
 pub fn puts_records(head: &Parts) -> bool {
     let target = target(head);
     let operation = |prefix: &str| target?.strip_prefix(prefix.as_bytes());
-    matches!(
-        operation(kinesis::SERVICE.target_prefix),
-        Some(b".PutRecord" | b".PutRecords")
-    ) || matches!(
-        operation(firehose::SERVICE.target_prefix),
-        Some(b".PutRecord" | b".PutRecordBatch")
-    )
+    matches!(operation(kinesis::SERVICE.target_prefix), Some(b".PutRecord" | b".PutRecords"))
+        || matches!(
+            operation(firehose::SERVICE.target_prefix),
+            Some(b".PutRecord" | b".PutRecordBatch")
+        )
 }
 
 /// All services. The first one gets the requests that name none.

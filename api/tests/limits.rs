@@ -22,10 +22,7 @@ const MIB: usize = 1 << 20;
 fn call(operation: &str, body: String) -> Call {
     let request = http::Request::post("/").header("x-amz-target", format!("AmazonSQS.{operation}"));
     let (head, ()) = request.body(()).unwrap().into_parts();
-    recognise(&head, &Bytes::from(body))
-        .unwrap()
-        .authenticate()
-        .unwrap()
+    recognise(&head, &Bytes::from(body)).unwrap().authenticate().unwrap()
 }
 
 fn decode<I: Input>(operation: &str, body: String) -> Result<I, ApiError> {
@@ -33,10 +30,7 @@ fn decode<I: Input>(operation: &str, body: String) -> Result<I, ApiError> {
 }
 
 fn message(bytes: usize) -> String {
-    format!(
-        r#"{{"QueueUrl":"/000000000000/q","MessageBody":"{}"}}"#,
-        "x".repeat(bytes)
-    )
+    format!(r#"{{"QueueUrl":"/000000000000/q","MessageBody":"{}"}}"#, "x".repeat(bytes))
 }
 
 /// Two entries of one attribute each, whose name, type and value have 1 + 6 + 3 bytes.
@@ -46,11 +40,7 @@ fn batch(bytes: [usize; 2]) -> String {
         let body = "x".repeat(bytes[id]);
         format!(r#"{{"Id":"{id}","MessageBody":"{body}","MessageAttributes":{attributes}}}"#)
     };
-    format!(
-        r#"{{"QueueUrl":"/000000000000/q","Entries":[{},{}]}}"#,
-        entry(0),
-        entry(1)
-    )
+    format!(r#"{{"QueueUrl":"/000000000000/q","Entries":[{},{}]}}"#, entry(0), entry(1))
 }
 
 /// What `decompress` makes of a body of a service, of at most 100 bytes.
@@ -92,15 +82,7 @@ fn bodies_are_unpacked_where_clients_may_compress_them() {
 fn a_message_has_at_most_one_mebibyte() {
     let settings = QueueSettings::of(&complete(&Default::default(), false));
     let input: send_message::Input = decode("SendMessage", message(MIB)).unwrap();
-    assert_eq!(
-        input
-            .message
-            .prepare(&settings, SentBy::Single)
-            .unwrap()
-            .body
-            .len(),
-        MIB
-    );
+    assert_eq!(input.message.prepare(&settings, SentBy::Single).unwrap().body.len(), MIB);
     let error = decode::<send_message::Input>("SendMessage", message(MIB + 1)).unwrap_err();
     assert_eq!(error, errors::message_too_long(MIB, false));
 }
@@ -118,11 +100,7 @@ fn a_batch_has_at_most_one_mebibyte_with_all_attributes() {
 
 #[test]
 fn every_changed_character_of_a_receipt_handle_is_noticed() {
-    let handle = ReceiptHandle {
-        group: u64::MAX,
-        sequence: 1 << 40,
-        delivery: 3,
-    };
+    let handle = ReceiptHandle { group: u64::MAX, sequence: 1 << 40, delivery: 3 };
     let text = handle.to_string();
     assert_eq!(ReceiptHandle::parse(&text).unwrap(), handle);
     assert_eq!(ReceiptHandle::parse(&format!("{text}\r\n")).unwrap(), handle);
@@ -130,10 +108,7 @@ fn every_changed_character_of_a_receipt_handle_is_noticed() {
         let mut changed = text.clone().into_bytes();
         changed[at] = if changed[at] == b'A' { b'B' } else { b'A' };
         let changed = String::from_utf8(changed).unwrap();
-        assert_eq!(
-            ReceiptHandle::parse(&changed),
-            Err(errors::receipt_handle_is_invalid())
-        );
+        assert_eq!(ReceiptHandle::parse(&changed), Err(errors::receipt_handle_is_invalid()));
     }
 }
 
@@ -154,10 +129,7 @@ fn json<T: serde::Serialize>(value: &T) -> String {
 
 #[test]
 fn texts_blobs_and_ids_have_one_form() {
-    assert_eq!(
-        json(&MessageId([0xab; 16])),
-        r#""abababab-abab-abab-abab-abababababab""#
-    );
+    assert_eq!(json(&MessageId([0xab; 16])), r#""abababab-abab-abab-abab-abababababab""#);
     assert_eq!(json(&Blob(Bytes::from_static(b"\xff\xfe"))), r#""//4=""#);
     assert_eq!(json(&Text(Bytes::from_static("é\n".as_bytes()))), r#""é\n""#);
 }

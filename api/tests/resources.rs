@@ -31,10 +31,9 @@ fn row(operation: Operation) -> (String, Option<&'static str>) {
         DeleteMessageBatch => of_queue(r#","Entries":[{"Id":"a"}]"#),
         DeleteQueue => of_queue(""),
         GetQueueAttributes => of_queue(""),
-        GetQueueUrl => (
-            r#"{"QueueName":"orders","QueueOwnerAWSAccountId":"111122223333"}"#.to_owned(),
-            ORDERS,
-        ),
+        GetQueueUrl => {
+            (r#"{"QueueName":"orders","QueueOwnerAWSAccountId":"111122223333"}"#.to_owned(), ORDERS)
+        }
         ListDeadLetterSourceQueues => of_queue(""),
         ListMessageMoveTasks => (format!("{{{SOURCE}}}"), ORDERS),
         ListQueueTags => of_queue(""),

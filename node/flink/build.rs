@@ -14,10 +14,7 @@ fn main() -> Result<(), Box<dyn Error>> {
                 paths.push(entry?.path());
             }
         } else {
-            files.push((
-                path.strip_prefix(root)?.to_owned(),
-                std::fs::read_to_string(path)?,
-            ));
+            files.push((path.strip_prefix(root)?.to_owned(), std::fs::read_to_string(path)?));
         }
     }
     files.sort();

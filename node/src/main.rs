@@ -81,10 +81,7 @@ fn worker_threads() -> usize {
 fn raise_descriptor_limit() -> usize {
     use rustix::process::{Resource, getrlimit, setrlimit};
     let limit = getrlimit(Resource::Nofile);
-    let raised = rustix::process::Rlimit {
-        current: limit.maximum,
-        maximum: limit.maximum,
-    };
+    let raised = rustix::process::Rlimit { current: limit.maximum, maximum: limit.maximum };
     let current = match setrlimit(Resource::Nofile, raised) {
         Ok(()) => limit.maximum,
         Err(error) => {
@@ -92,9 +89,7 @@ fn raise_descriptor_limit() -> usize {
             limit.current
         }
     };
-    current
-        .and_then(|n| usize::try_from(n).ok())
-        .unwrap_or(usize::MAX)
+    current.and_then(|n| usize::try_from(n).ok()).unwrap_or(usize::MAX)
 }
 
 /// Runs the command, unless it or the global settings are invalid.
@@ -112,9 +107,7 @@ async fn execute(
         std::mem::take(&mut wrong).end()?;
     }
     let mut env = Env::real().context("cannot get random numbers from the operating system")?;
-    env.host = Arc::new(LinuxHost {
-        watchdog: Some(watchdog),
-    });
+    env.host = Arc::new(LinuxHost { watchdog: Some(watchdog) });
     if matches!(command, Command::Dev(_) | Command::Server(_)) {
         // A node's files hold messages and secrets, so other users must not read them.
         let given = rustix::process::umask(rustix::fs::Mode::RWXO);

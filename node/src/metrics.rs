@@ -42,11 +42,7 @@ fn rows(metrics: &[&Declaration]) -> String {
             Kind::Histogram => "histogram",
         };
         let labels = metric.labels.join(", ");
-        let _ = writeln!(
-            text,
-            "| `{}` | {kind} | {labels} | {} |",
-            metric.name, metric.help
-        );
+        let _ = writeln!(text, "| `{}` | {kind} | {labels} | {} |", metric.name, metric.help);
     }
     text
 }
@@ -67,9 +63,7 @@ mod tests {
     const GIVEN: [&str; 3] = ["instance", "job", "le"];
 
     fn deploy(path: &str) -> PathBuf {
-        PathBuf::from(env!("CARGO_MANIFEST_DIR"))
-            .join("../deploy")
-            .join(path)
+        PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../deploy").join(path)
     }
 
     fn read(path: &str) -> String {
@@ -88,8 +82,7 @@ mod tests {
     /// The metric of a series.
     fn metric(series_name: &str) -> Option<&'static Declaration> {
         let all = ALL.iter().chain(OF_GROUPS).copied();
-        all.into_iter()
-            .find(|metric| series(metric).iter().any(|name| name == series_name))
+        all.into_iter().find(|metric| series(metric).iter().any(|name| name == series_name))
     }
 
     /// Words that look like the names of metrics, each with what stands in brackets after it.
@@ -135,10 +128,7 @@ mod tests {
             assert!(names.insert(name), "{name} is declared twice");
             let is_snake = name.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '_'));
             assert!(is_snake, "{name}");
-            assert!(
-                name.starts_with("millrace_") || name.starts_with("process_"),
-                "{name}"
-            );
+            assert!(name.starts_with("millrace_") || name.starts_with("process_"), "{name}");
             assert_eq!(name.ends_with("_total"), metric.kind == Kind::Counter, "{name}");
             let stem = name.trim_end_matches("_total");
             let of_unit = |unit: Unit, suffix: &str| {
@@ -195,10 +185,7 @@ mod tests {
             if panel["type"] == "row" {
                 continue;
             }
-            assert!(
-                panel["description"].as_str().is_some_and(|text| !text.is_empty()),
-                "{title}"
-            );
+            assert!(panel["description"].as_str().is_some_and(|text| !text.is_empty()), "{title}");
             for target in panel["targets"].as_array().unwrap() {
                 assert_eq!(target["datasource"]["uid"], "${datasource}", "{title}");
                 let expression = target["expr"].as_str().unwrap();

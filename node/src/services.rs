@@ -14,10 +14,7 @@ use node_sns::config::SnsConfig;
 use node_sts::StsConfig;
 
 /// A service's metrics and its constructor.
-type Entry = (
-    &'static [&'static Declaration],
-    fn(&Backend, &ServicesConfig) -> Box<dyn Service>,
-);
+type Entry = (&'static [&'static Declaration], fn(&Backend, &ServicesConfig) -> Box<dyn Service>);
 
 /// Workers start in this order, and metrics are shown in it.
 #[rustfmt::skip]

@@ -25,41 +25,23 @@ const MESSAGES: u64 = 16;
 const BODY: &[u8] = &[b'x'; 1_024];
 
 fn command(op: QueueOp) -> Bytes {
-    let command = QueueCommand {
-        invocation: Bytes::new(),
-        op: Some(op),
-    };
+    let command = QueueCommand { invocation: Bytes::new(), op: Some(op) };
     command.encode_to_vec().into()
 }
 
 fn batch(commands: Vec<Bytes>) -> Batch {
-    Batch {
-        now_ms: 1_000,
-        seed: 1,
-        commands,
-        ..Batch::default()
-    }
+    Batch { now_ms: 1_000, seed: 1, commands, ..Batch::default() }
 }
 
 fn sends() -> Batch {
-    let entry = SendEntry {
-        body: Bytes::from_static(BODY),
-        ..SendEntry::default()
-    };
-    let send = || {
-        command(QueueOp::Send(Send {
-            entries: vec![entry.clone()],
-        }))
-    };
+    let entry = SendEntry { body: Bytes::from_static(BODY), ..SendEntry::default() };
+    let send = || command(QueueOp::Send(Send { entries: vec![entry.clone()] }));
     batch((0..MESSAGES).map(|_| send()).collect())
 }
 
 fn entry(index: u64) -> Entry {
     let payload = Payload::new(sends().encode_to_vec().into(), Level::LATEST);
-    Entry {
-        log_id: log_id(1, index),
-        payload: openraft::EntryPayload::Normal(payload),
-    }
+    Entry { log_id: log_id(1, index), payload: openraft::EntryPayload::Normal(payload) }
 }
 
 fn encoding(criterion: &mut Criterion) {
@@ -83,15 +65,8 @@ fn encoding(criterion: &mut Criterion) {
 fn applying(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("queue");
     group.throughput(Throughput::Elements(MESSAGES));
-    let configure = Configure {
-        version: 1,
-        retention_ms: 1_000_000,
-        ..Configure::default()
-    };
-    let first = batch(vec![
-        set_level(Level::LATEST),
-        command(QueueOp::Configure(configure)),
-    ]);
+    let configure = Configure { version: 1, retention_ms: 1_000_000, ..Configure::default() };
+    let first = batch(vec![set_level(Level::LATEST), command(QueueOp::Configure(configure))]);
     let new = || {
         let mut machine = Machine::new(MachineKind::Queue);
         machine.apply(&first);
@@ -105,18 +80,10 @@ fn applying(criterion: &mut Criterion) {
 }
 
 fn putting(criterion: &mut Criterion) {
-    let command = |op| ShardCommand {
-        invocation: Bytes::new(),
-        op: Some(op),
-    };
-    let entry = RecordEntry {
-        number: 0,
-        partition_key: "key".to_owned(),
-        data: Bytes::from_static(BODY),
-    };
-    let put = command(ShardOp::Put(PutRecords {
-        entries: vec![entry],
-    }));
+    let command = |op| ShardCommand { invocation: Bytes::new(), op: Some(op) };
+    let entry =
+        RecordEntry { number: 0, partition_key: "key".to_owned(), data: Bytes::from_static(BODY) };
+    let put = command(ShardOp::Put(PutRecords { entries: vec![entry] }));
     let mut puts = batch(vec![put.encode_to_vec().into(); MESSAGES as usize]);
     // Blocks go as fast as they come.
     let settings = command(ShardOp::Configure(shard::Configure {
@@ -125,10 +92,7 @@ fn putting(criterion: &mut Criterion) {
         ..shard::Configure::default()
     }));
     let mut machine = Machine::new(MachineKind::Shard);
-    machine.apply(&batch(vec![
-        set_level(Level::LATEST),
-        settings.encode_to_vec().into(),
-    ]));
+    machine.apply(&batch(vec![set_level(Level::LATEST), settings.encode_to_vec().into()]));
     let mut group = criterion.benchmark_group("shard");
     group.throughput(Throughput::Elements(MESSAGES));
     group.bench_function("apply 16 puts", |bench| {

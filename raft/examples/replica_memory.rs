@@ -46,17 +46,9 @@ async fn main() {
     let empty = resident_bytes();
     let mut open = Vec::new();
     for id in 1..=replicas {
-        let initial = InitialMembers {
-            members: BTreeSet::from([ME]),
-            first: true,
-        };
-        let group = groups.open(
-            GroupId(id),
-            MachineKind::Queue,
-            &[ME],
-            None,
-            Origin::Bootstrap(initial),
-        );
+        let initial = InitialMembers { members: BTreeSet::from([ME]), first: true };
+        let group =
+            groups.open(GroupId(id), MachineKind::Queue, &[ME], None, Origin::Bootstrap(initial));
         open.push(group.await.expect("a group"));
     }
     for group in &open {
@@ -89,10 +81,7 @@ async fn work(group: &Arc<Group>, commands: u64) {
 
 fn report(when: &str, empty: u64, replicas: u64) {
     let resident = resident_bytes().saturating_sub(empty);
-    println!(
-        "{when}: {} KiB for each of {replicas} replicas",
-        resident / replicas / 1024
-    );
+    println!("{when}: {} KiB for each of {replicas} replicas", resident / replicas / 1024);
 }
 
 fn resident_bytes() -> u64 {

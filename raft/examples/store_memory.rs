@@ -23,9 +23,7 @@ const GROUP: GroupId = GroupId(1);
 const TABLE: u8 = 0x21;
 
 fn main() {
-    let mut arguments = std::env::args()
-        .skip(1)
-        .map(|text| text.parse().expect("a number"));
+    let mut arguments = std::env::args().skip(1).map(|text| text.parse().expect("a number"));
     let rows: u64 = arguments.next().unwrap_or(500_000);
     let row_bytes: u64 = arguments.next().unwrap_or(1024);
     let delta_rows = (arguments.next().unwrap_or(256 << 10) << 10) / row_bytes;
@@ -40,10 +38,7 @@ fn main() {
     println!("{rows} rows of {row_bytes} bytes, {delta_rows} in a delta");
     println!("phase          rows/s   RSS MiB  peak MiB");
     println!("{:14} {:>6} {}", "start", "", memory());
-    let clear = Delta {
-        clear: true,
-        ..Delta::default()
-    };
+    let clear = Delta { clear: true, ..Delta::default() };
     bench.phase("clear", vec![clear]);
     bench.phase("append", bench.puts(0, rows, 1));
     bench.phase("overwrite", bench.puts(0, rows, 2));
@@ -51,21 +46,13 @@ fn main() {
     bench.phase("delete half", bench.deletes(0, rows / 2));
     bench.phase("append again", bench.puts(rows, rows + rows / 2, 1));
     let mut whole = bench.puts(rows / 2, rows + rows / 2, 1);
-    let mut all = Delta {
-        clear: true,
-        ..Delta::default()
-    };
+    let mut all = Delta { clear: true, ..Delta::default() };
     all.puts.extend(whole.drain(..).flat_map(|delta| delta.puts));
     bench.phase("whole", vec![all]);
     bench.load();
     let started = Instant::now();
     bench.store.forget(GROUP).expect("a working disk");
-    println!(
-        "{:14} {:>6.1} {}",
-        "forget (s)",
-        started.elapsed().as_secs_f64(),
-        memory()
-    );
+    println!("{:14} {:>6.1} {}", "forget (s)", started.elapsed().as_secs_f64(), memory());
     println!("on disk: {} MiB", disk_bytes(directory.path()) >> 20);
 }
 
@@ -84,16 +71,11 @@ struct Bench {
 
 impl Bench {
     fn phase(&self, name: &str, deltas: Vec<Delta>) {
-        let count: usize = deltas
-            .iter()
-            .map(|delta| delta.puts.len() + delta.deletes.len())
-            .sum();
+        let count: usize = deltas.iter().map(|delta| delta.puts.len() + delta.deletes.len()).sum();
         reset_peak();
         let started = Instant::now();
         for delta in deltas {
-            self.store
-                .write(GROUP, Bytes::from_static(b"header"), delta)
-                .expect("a working disk");
+            self.store.write(GROUP, Bytes::from_static(b"header"), delta).expect("a working disk");
         }
         let speed = count as f64 / started.elapsed().as_secs_f64();
         println!("{name:14} {speed:>6.0} {}", memory());
@@ -102,11 +84,7 @@ impl Bench {
     fn load(&self) {
         reset_peak();
         let started = Instant::now();
-        let checkpoint = self
-            .store
-            .load(GROUP)
-            .expect("a working disk")
-            .expect("a checkpoint");
+        let checkpoint = self.store.load(GROUP).expect("a working disk").expect("a checkpoint");
         let count = checkpoint.rows.len();
         drop(checkpoint);
         let speed = count as f64 / started.elapsed().as_secs_f64();
@@ -164,15 +142,9 @@ fn noise(bytes: usize) -> Bytes {
 fn memory() -> String {
     let status = fs::read_to_string("/proc/self/status").expect("Linux");
     let mib = |name: &str| -> u64 {
-        let line = status
-            .lines()
-            .find(|line| line.starts_with(name))
-            .expect("a line");
-        let kib: u64 = line
-            .split_whitespace()
-            .nth(1)
-            .and_then(|kib| kib.parse().ok())
-            .expect("a number");
+        let line = status.lines().find(|line| line.starts_with(name)).expect("a line");
+        let kib: u64 =
+            line.split_whitespace().nth(1).and_then(|kib| kib.parse().ok()).expect("a number");
         kib / 1024
     };
     format!("{:>9} {:>9}", mib("VmRSS:"), mib("VmHWM:"))

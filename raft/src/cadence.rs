@@ -47,11 +47,7 @@ impl Cadence {
     /// A timer that ticks at once, and then every `period` on average. Ticks fall on beats, unless
     /// beats are further apart.
     pub fn every(self, period: Duration) -> Ticks {
-        Ticks {
-            cadence: self,
-            period,
-            due: Instant::now(),
-        }
+        Ticks { cadence: self, period, due: Instant::now() }
     }
 }
 

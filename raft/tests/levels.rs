@@ -45,10 +45,7 @@ fn module(path: &Path) -> String {
 fn declared<'a>(line: &'a str, keywords: &[&str]) -> Option<&'a str> {
     let mut words = line.split(|c: char| !c.is_alphanumeric() && c != '_');
     let declaration = line.trim_start();
-    if !["pub", "struct", "enum", "message"]
-        .iter()
-        .any(|start| declaration.starts_with(start))
-    {
+    if !["pub", "struct", "enum", "message"].iter().any(|start| declaration.starts_with(start)) {
         return None;
     }
     words.find(|word| keywords.contains(word))?;
@@ -68,14 +65,9 @@ fn scan_rust(module: &str, source: &str, found: &mut Found) {
         if let Some(name) = declared(line, &["struct", "enum"]) {
             current = format!("{module}::{name}");
         }
-        let tag = line
-            .split_once("tag = \"")
-            .and_then(|(_, rest)| rest.split_once('"'));
+        let tag = line.split_once("tag = \"").and_then(|(_, rest)| rest.split_once('"'));
         // A variant of an enumeration, such as `NoSuchQueue = 3,`.
-        let variant = line
-            .trim()
-            .strip_suffix(',')
-            .and_then(|line| line.split_once(" = "));
+        let variant = line.trim().strip_suffix(',').and_then(|line| line.split_once(" = "));
         let variant = variant.filter(|(name, _)| name.chars().all(char::is_alphanumeric));
         let constant = line.split_once("u8 = ").filter(|_| module == "machine::tables");
         let constant = constant.and_then(|(_, rest)| rest.strip_suffix(';'));
@@ -125,10 +117,7 @@ fn in_the_sources() -> Found {
             scan_rust(&module(&path), text, &mut found);
         }
     }
-    scan_proto(
-        &fs::read_to_string(root.join("proto/peer.proto")).unwrap(),
-        &mut found,
-    );
+    scan_proto(&fs::read_to_string(root.join("proto/peer.proto")).unwrap(), &mut found);
     found
 }
 
@@ -184,10 +173,7 @@ fn a_new_tag_is_noticed() {
          pub(super) enum Outcome {\n    Done = 12,\n}",
         &mut found,
     );
-    scan_proto(
-        "message Frame {\n  oneof body {\n    Sizes sizes = 99;\n  }\n}\n",
-        &mut found,
-    );
+    scan_proto("message Frame {\n  oneof body {\n    Sizes sizes = 99;\n  }\n}\n", &mut found);
     let tags = |name: &str| found[name].iter().copied().collect::<Vec<_>>();
     assert_eq!(tags("command::queue::Send"), [7]);
     assert_eq!(tags("command::queue::Outcome"), [12]);

@@ -70,14 +70,8 @@ async fn everything_survives_a_restart() {
     let vote = Vote::new_committed(2, NodeId(5));
     store.save_vote(&vote).await.unwrap();
     append(&mut store, (0..20).map(|index| entry(1, index, 50)).collect()).await;
-    store
-        .save_committed(Some(LogId::new_term_index(1, 9)))
-        .await
-        .unwrap();
-    store
-        .truncate_after(Some(LogId::new_term_index(1, 14)))
-        .await
-        .unwrap();
+    store.save_committed(Some(LogId::new_term_index(1, 9))).await.unwrap();
+    store.truncate_after(Some(LogId::new_term_index(1, 14))).await.unwrap();
     append(&mut store, vec![entry(2, 15, 3)]).await;
     store.purge(LogId::new_term_index(1, 4)).await.unwrap();
     // The hint rides with the batch after the append that came with it.
@@ -89,10 +83,7 @@ async fn everything_survives_a_restart() {
     let state = store.get_log_state().await.unwrap();
     assert_eq!(state.last_purged_log_id, Some(LogId::new_term_index(1, 4)));
     assert_eq!(state.last_log_id, Some(LogId::new_term_index(2, 16)));
-    assert_eq!(
-        store.read_committed().await.unwrap(),
-        Some(LogId::new_term_index(1, 9))
-    );
+    assert_eq!(store.read_committed().await.unwrap(), Some(LogId::new_term_index(1, 9)));
     let entries = store.try_get_log_entries(..).await.unwrap();
     let mut expected: Vec<Entry> = (5..15).map(|index| entry(1, index, 50)).collect();
     expected.extend([entry(2, 15, 3), entry(2, 16, 3)]);

@@ -64,10 +64,7 @@ impl RaftNetworkFactory<TypeConfig> for Network {
     type Network = Network;
 
     async fn new_client(&mut self, target: NodeId, _: &EmptyNode) -> Network {
-        Network {
-            target,
-            ..self.clone()
-        }
+        Network { target, ..self.clone() }
     }
 }
 
@@ -105,9 +102,7 @@ impl RaftNetworkV2<TypeConfig> for Network {
         request: AppendEntriesRequest<TypeConfig>,
         _: RPCOption,
     ) -> Result<AppendEntriesResponse<TypeConfig>, Failed> {
-        self.answer(&request)
-            .await
-            .map(|_| AppendEntriesResponse::Success)
+        self.answer(&request).await.map(|_| AppendEntriesResponse::Success)
     }
 
     fn stream_append<'s, S>(
@@ -170,9 +165,7 @@ async fn leader(dir: &std::path::Path, network: Network) -> Raft<TypeConfig, App
     raft.initialize(members).await.unwrap();
     let wait = raft.wait(Some(TIMEOUT));
     wait.state(ServerState::Leader, "elected").await.unwrap();
-    wait.applied_index_at_least(Some(1), "the first entry of the term")
-        .await
-        .unwrap();
+    wait.applied_index_at_least(Some(1), "the first entry of the term").await.unwrap();
     raft
 }
 
@@ -181,11 +174,7 @@ async fn openraft_counts_a_late_answer_for_what_was_never_answered() {
     let dir = tempfile::tempdir().unwrap();
     let (phase, phases) = watch::channel(CALM);
     let (sent, mut all_sent) = watch::channel(Vec::new());
-    let network = Network {
-        target: LEADER,
-        phase: phases,
-        sent,
-    };
+    let network = Network { target: LEADER, phase: phases, sent };
     let raft = leader(dir.path(), network).await;
 
     phase.send_replace(HELD_UP);

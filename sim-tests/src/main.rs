@@ -17,10 +17,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 fn main() -> anyhow::Result<ExitCode> {
     let options = Options::parse();
     if let Ok(filter) = std::env::var("SIM_LOG") {
-        tracing_subscriber::fmt()
-            .with_env_filter(filter)
-            .without_time()
-            .init();
+        tracing_subscriber::fmt().with_env_filter(filter).without_time().init();
     }
     panics::keep(options.backtraces);
     if options.worker {
@@ -33,9 +30,5 @@ fn main() -> anyhow::Result<ExitCode> {
         What::One(scenario) if options.shrink => tasks::shrink(&options, &scenario)?,
         What::One(scenario) => tasks::play(&options, &scenario)?,
     };
-    Ok(if is_well {
-        ExitCode::SUCCESS
-    } else {
-        ExitCode::FAILURE
-    })
+    Ok(if is_well { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }

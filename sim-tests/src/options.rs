@@ -115,10 +115,7 @@ impl Options {
                 encryption: self.encryption,
             }));
         }
-        anyhow::ensure!(
-            self.regressions,
-            "say --seed, --seeds, --scenario or --regressions"
-        );
+        anyhow::ensure!(self.regressions, "say --seed, --seeds, --scenario or --regressions");
         Ok(What::Regressions)
     }
 
@@ -130,11 +127,7 @@ impl Options {
 
     /// What to take away.
     pub(crate) fn cut(&self) -> Cut {
-        Cut {
-            only: self.only.clone(),
-            clients: self.clients.clone(),
-            load_s: self.load,
-        }
+        Cut { only: self.only.clone(), clients: self.clients.clone(), load_s: self.load }
     }
 
     /// The command that plays the same, with this cut.

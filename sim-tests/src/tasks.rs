@@ -64,11 +64,7 @@ pub(crate) fn shrink(options: &Options, whole: &Scenario) -> anyhow::Result<bool
         return Ok(true);
     };
     println!("shrinking what breaks {violation}");
-    let shrinking = Shrinking {
-        scenario: whole,
-        rule: &violation.rule,
-        jobs: options.jobs(),
-    };
+    let shrinking = Shrinking { scenario: whole, rule: &violation.rule, jobs: options.jobs() };
     let smaller = shrinking.shrink(&cut, violation, &mut |line| eprintln!("{line}"))?;
     let outcome = worker::play(whole.clone().cut(&smaller));
     if let Some(violation) = outcome.violations.first() {
@@ -92,10 +88,7 @@ pub(crate) fn regressions(options: &Options) -> anyhow::Result<bool> {
         .collect::<Result<_, _>>()?;
     paths.retain(|path| path.extension().is_some_and(|end| end == "toml"));
     paths.sort();
-    let cases: Vec<Case> = paths
-        .iter()
-        .map(|path| Case::read(path))
-        .collect::<Result<_, _>>()?;
+    let cases: Vec<Case> = paths.iter().map(|path| Case::read(path)).collect::<Result<_, _>>()?;
     let mut failed = 0;
     let scenarios = cases.iter().map(|case| case.scenario.clone());
     pool::play(scenarios, options.jobs(), |place, report| {

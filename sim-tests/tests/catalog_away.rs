@@ -16,18 +16,12 @@ const AFTER: Duration = Duration::from_secs(2);
 
 /// Seeds and faults. Minutes of a cluster take long unoptimised: only the first two are played
 /// then.
-const RUNS: [(u64, &str); 4] = [
-    (1, "partition"),
-    (4, "catalog_away"),
-    (2, "partition"),
-    (3, "partition"),
-];
+const RUNS: [(u64, &str); 4] =
+    [(1, "partition"), (4, "catalog_away"), (2, "partition"), (3, "partition")];
 
 #[test]
 fn names_are_not_used_again_while_their_former_queues_may_serve() {
-    for (seed, fault) in RUNS[..if cfg!(debug_assertions) { 2 } else { RUNS.len() }]
-        .iter()
-        .copied()
+    for (seed, fault) in RUNS[..if cfg!(debug_assertions) { 2 } else { RUNS.len() }].iter().copied()
     {
         let scenario = apart(seed, fault);
         // A thread of its own, as every run has.

@@ -31,10 +31,7 @@ fn a_scenario_gives_the_same_trace_again() {
 
 /// It may end in the middle of its work: what counts is that it does so twice.
 fn short(seed: u64) -> Scenario {
-    let cut = Cut {
-        load_s: Some(4),
-        ..Cut::default()
-    };
+    let cut = Cut { load_s: Some(4), ..Cut::default() };
     let mut scenario = Scenario::draw(seed).cut(&cut);
     assert!(!scenario.schedule.is_empty(), "seed {seed} has a fault");
     scenario.deadline = scenario.load_end + Duration::from_secs(2);
@@ -66,11 +63,7 @@ fn trace(scenario: &Scenario) -> Vec<u8> {
 fn trace_in_another_process(scenario: &Scenario) -> Vec<u8> {
     let directory = tempfile::tempdir().unwrap();
     let (case, trace) = (directory.path().join("case.toml"), directory.path().join("trace"));
-    let whole = Case {
-        found: String::new(),
-        rule: String::new(),
-        scenario: scenario.clone(),
-    };
+    let whole = Case { found: String::new(), rule: String::new(), scenario: scenario.clone() };
     whole.write(&case).unwrap();
     let mut command = Command::new(env!("CARGO_BIN_EXE_sim-tests"));
     command.arg("--scenario").arg(case).arg("--trace").arg(&trace);
@@ -84,9 +77,8 @@ fn same(seed: u64, one: &[u8], other: &[u8]) {
     if one != other {
         let (one, other) = (lines(one), lines(other));
         let mut pairs = one.lines().zip(other.lines()).enumerate();
-        let (number, (a, b)) = pairs
-            .find(|(_, (a, b))| a != b)
-            .unwrap_or((0, ("one trace", "is longer")));
+        let (number, (a, b)) =
+            pairs.find(|(_, (a, b))| a != b).unwrap_or((0, ("one trace", "is longer")));
         panic!("seed {seed}: line {} differs\n  {a}\n  {b}", number + 1);
     }
 }

@@ -15,25 +15,15 @@ fn one_poisoned_queue_leaves_all_others_alone() {
         // A thread of its own, as every run has.
         let played = std::thread::spawn(move || {
             plant(Some(Bug::PoisonPanics));
-            let cut = Cut {
-                load_s: Some(15),
-                ..Cut::default()
-            };
+            let cut = Cut { load_s: Some(15), ..Cut::default() };
             run(poisoned(seed).cut(&cut))
         });
         let outcome = played.join().unwrap();
         let violations = outcome.violations.iter().map(ToString::to_string);
         assert_eq!(violations.collect::<Vec<_>>(), [""; 0], "seed {seed}");
-        let quarantines = outcome
-            .timeline
-            .iter()
-            .filter(|line| line.what.contains("gives up"));
+        let quarantines = outcome.timeline.iter().filter(|line| line.what.contains("gives up"));
         assert_eq!(quarantines.count(), 0, "seed {seed}: a node has ended");
-        let done = outcome
-            .history
-            .0
-            .iter()
-            .filter(|call| call.outcome.done().is_some());
+        let done = outcome.history.0.iter().filter(|call| call.outcome.done().is_some());
         assert!(done.count() > 100, "seed {seed}: nothing was done");
     }
 }
@@ -41,22 +31,10 @@ fn one_poisoned_queue_leaves_all_others_alone() {
 /// A run with its usual faults, but for those that end nodes on purpose, in which the first client
 /// poisons its queue.
 fn poisoned(seed: u64) -> Scenario {
-    let place = |name: &str| {
-        WORKLOADS
-            .iter()
-            .position(|workload| workload.name == name)
-            .unwrap()
-    };
+    let place = |name: &str| WORKLOADS.iter().position(|workload| workload.name == name).unwrap();
     let mut scenario = Scenario::draw(seed).with_workload("standard");
     scenario.clients[0].workload = place("poison");
-    let quiet = [
-        "kill",
-        "partition",
-        "delay",
-        "hand_over",
-        "rolling",
-        "isolate_leader",
-    ];
+    let quiet = ["kill", "partition", "delay", "hand_over", "rolling", "isolate_leader"];
     let is_quiet = |fault: usize| quiet.contains(&sim_tests::faults::FAULTS[fault].name);
     scenario.schedule.retain(|occurrence| is_quiet(occurrence.fault));
     scenario

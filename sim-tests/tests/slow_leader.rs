@@ -31,10 +31,7 @@ fn a_leader_that_is_far_away_is_followed_by_another() {
         let waits = waits(&outcome, begin);
         assert!(!waits.is_empty(), "seed {seed}: nothing was sent");
         for (queue, longest) in waits {
-            assert!(
-                longest <= LIMIT,
-                "seed {seed}: {queue} took nothing for {longest:?}"
-            );
+            assert!(longest <= LIMIT, "seed {seed}: {queue} took nothing for {longest:?}");
         }
     }
 }
@@ -66,8 +63,5 @@ fn waits(outcome: &Outcome, begin: Duration) -> BTreeMap<&str, Duration> {
         let waits = at.windows(2).map(|two| two[1].saturating_sub(two[0]));
         waits.max().unwrap_or_default()
     };
-    sends
-        .into_iter()
-        .map(|(queue, at)| (queue, longest(at)))
-        .collect()
+    sends.into_iter().map(|(queue, at)| (queue, longest(at))).collect()
 }

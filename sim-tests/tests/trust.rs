@@ -63,11 +63,8 @@ fn planted_bugs_are_found_and_nothing_else() {
     let demanded = BUGS.iter().copied().filter(|bug| !RARE.contains(bug));
     let found = at_once(demanded, first);
     println!("first seed: {found:?}");
-    let missed: Vec<Bug> = found
-        .iter()
-        .filter(|(_, seed)| seed.is_none())
-        .map(|(bug, _)| *bug)
-        .collect();
+    let missed: Vec<Bug> =
+        found.iter().filter(|(_, seed)| seed.is_none()).map(|(bug, _)| *bug).collect();
     assert!(missed.is_empty(), "not found by {SEEDS} seeds: {missed:?}");
 
     let played = found.into_iter().filter_map(|(bug, seed)| Some((bug, seed?)));

@@ -25,70 +25,49 @@ fn uploads_have_their_events() {
 
 #[test]
 fn each_record_of_a_delivery_stream_is_in_one_object() {
-    let short = Cut {
-        load_s: Some(8),
-        ..Cut::default()
-    };
+    let short = Cut { load_s: Some(8), ..Cut::default() };
     let objects = successes_within(&short, "delivery", 1..3, "GetObject");
     assert!(objects > 4, "only {objects} objects were read");
 }
 
 #[test]
 fn functions_process_everything_in_order() {
-    let short = Cut {
-        load_s: Some(8),
-        ..Cut::default()
-    };
+    let short = Cut { load_s: Some(8), ..Cut::default() };
     let reports = successes_within(&short, "functions", 1..2, "ReportInvocation");
     assert!(reports > 40, "only {reports} invocations ended");
 }
 
 #[test]
 fn idempotent_producers_store_each_record_once() {
-    let short = Cut {
-        load_s: Some(8),
-        ..Cut::default()
-    };
+    let short = Cut { load_s: Some(8), ..Cut::default() };
     let calls = successes_within(&short, "producers", 1..3, "PutRecords");
     assert!(calls > 20, "only {calls} calls succeeded");
 }
 
 #[test]
 fn applications_have_one_runner_and_their_operations_end() {
-    let short = Cut {
-        load_s: Some(8),
-        ..Cut::default()
-    };
+    let short = Cut { load_s: Some(8), ..Cut::default() };
     let updates = successes_within(&short, "applications", 1..2, "UpdateApplication");
     assert!(updates > 0, "no application was updated");
 }
 
 #[test]
 fn selected_messages_move_once() {
-    let short = Cut {
-        load_s: Some(8),
-        ..Cut::default()
-    };
+    let short = Cut { load_s: Some(8), ..Cut::default() };
     let redrives = successes_within(&short, "redrives", 1..3, "RedriveMessages");
     assert!(redrives > 10, "only {redrives} redrives succeeded");
 }
 
 #[test]
 fn persisted_fragments_are_read_once() {
-    let short = Cut {
-        load_s: Some(8),
-        ..Cut::default()
-    };
+    let short = Cut { load_s: Some(8), ..Cut::default() };
     let pages = successes_within(&short, "cameras", 1..2, "ListFragments");
     assert!(pages > 3, "only {pages} pages of fragments were compared");
 }
 
 #[test]
 fn tiered_streams_live_for_more_than_a_year() {
-    let short = Cut {
-        load_s: Some(15),
-        ..Cut::default()
-    };
+    let short = Cut { load_s: Some(15), ..Cut::default() };
     let reads = successes_within(&short, "year", 3..4, "GetRecords");
     assert!(reads > 10, "only {reads} reads succeeded");
 }

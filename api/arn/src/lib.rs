@@ -41,21 +41,12 @@ pub struct Arn<'a> {
 impl<'a> Arn<'a> {
     /// The ARN of a resource in a region. The partition follows from the region.
     pub fn new(service: &'a str, region: &'a str, account: &'a str, resource: &'a str) -> Arn<'a> {
-        Arn {
-            partition: partition_of(region),
-            service,
-            region,
-            account,
-            resource,
-        }
+        Arn { partition: partition_of(region), service, region, account, resource }
     }
 
     /// The ARN of an IAM resource, such as `root`. It has the partition of `region`, but no region.
     pub fn iam(region: &str, account: &'a str, resource: &'a str) -> Arn<'a> {
-        Arn {
-            partition: partition_of(region),
-            ..Arn::new("iam", "", account, resource)
-        }
+        Arn { partition: partition_of(region), ..Arn::new("iam", "", account, resource) }
     }
 
     /// Whether `given` names this resource. The partition `aws` is accepted in every region,
@@ -80,13 +71,7 @@ impl<'a> Arn<'a> {
 
 impl fmt::Display for Arn<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Arn {
-            partition,
-            service,
-            region,
-            account,
-            resource,
-        } = self;
+        let Arn { partition, service, region, account, resource } = self;
         write!(f, "arn:{partition}:{service}:{region}:{account}:{resource}")
     }
 }
@@ -126,12 +111,7 @@ mod tests {
             assert_eq!((arn.service, arn.resource), (service, resource));
             assert_eq!(arn.to_string(), text);
         }
-        for text in [
-            "",
-            "arn",
-            "arn:aws:sqs:us-east-1:orders",
-            "urn:aws:sqs:r:a:orders",
-        ] {
+        for text in ["", "arn", "arn:aws:sqs:us-east-1:orders", "urn:aws:sqs:r:a:orders"] {
             assert_eq!(Arn::parse(text), None, "{text}");
         }
     }

@@ -59,10 +59,7 @@ struct File<'a> {
 impl File<'_> {
     /// Two names of a model may become one name in Rust.
     fn claim(&mut self, path: &str) -> Result<()> {
-        ensure!(
-            self.names.insert(path.to_owned()),
-            "{path} exists twice: `rename` one shape"
-        );
+        ensure!(self.names.insert(path.to_owned()), "{path} exists twice: `rename` one shape");
         Ok(())
     }
 
@@ -109,10 +106,7 @@ impl File<'_> {
         if !is_collection(&member.shape) {
             return Ok(None);
         }
-        ensure!(
-            !shape.children().any(is_collection),
-            "{name}: forms cannot nest collections"
-        );
+        ensure!(!shape.children().any(is_collection), "{name}: forms cannot nest collections");
         let named = |part: &Option<Member>, default: &str| {
             let own = part.as_ref().and_then(|part| part.location_name.clone());
             own.unwrap_or(default.to_owned())
@@ -138,15 +132,9 @@ impl File<'_> {
     fn wire_name<'a>(&self, name: &'a str, member: &'a Member) -> Result<&'a str> {
         let is_query_only = self.service.model.metadata.protocols == ["query"];
         // The names of headers and query parameters are in the routes.
-        let own = member
-            .location_name
-            .as_deref()
-            .filter(|_| member.location.is_none());
+        let own = member.location_name.as_deref().filter(|_| member.location.is_none());
         let own = own.unwrap_or(name);
-        ensure!(
-            own == name || is_query_only,
-            "{name} has another name in each protocol"
-        );
+        ensure!(own == name || is_query_only, "{name} has another name in each protocol");
         Ok(own)
     }
 
@@ -176,10 +164,7 @@ macro_rules! with_handlers {
             false => "ValidationException",
         };
         errors.insert(validation);
-        writeln!(
-            self.out,
-            "\n/// The errors of the served operations.\npub mod specs {{"
-        )?;
+        writeln!(self.out, "\n/// The errors of the served operations.\npub mod specs {{")?;
         writeln!(self.out, "    use api_wire::error::ErrorSpec;\n")?;
         for &name in &errors {
             let constant = match name.strip_suffix("Exception") {
@@ -191,10 +176,7 @@ macro_rules! with_handlers {
                 _ => names::constant(name),
             };
             self.claim(&format!("specs::{constant}"))?;
-            write!(
-                self.out,
-                "    pub static {constant}: ErrorSpec = ErrorSpec::sender({name:?})"
-            )?;
+            write!(self.out, "    pub static {constant}: ErrorSpec = ErrorSpec::sender({name:?})")?;
             let shape = service.model.shapes.get(name);
             let error = shape.and_then(|shape| shape.error.as_ref());
             if let Some(code) = error.and_then(|error| error.code.as_ref()) {
@@ -205,11 +187,7 @@ macro_rules! with_handlers {
                 members.retain(|name| shape.members.iter().any(|(own, _)| own == name));
                 write!(self.out, ".rest_members(&{members:?})")?;
             }
-            let default = if shape.is_some_and(|shape| shape.fault) {
-                500
-            } else {
-                400
-            };
+            let default = if shape.is_some_and(|shape| shape.fault) { 500 } else { 400 };
             match error.map_or(default, |error| error.http_status_code) {
                 400 => writeln!(self.out, ";")?,
                 status @ 500.. => writeln!(self.out, ".receiver({status});")?,
@@ -255,15 +233,8 @@ macro_rules! with_handlers {
             ("PartialEq", true),
             ("Serialize", is_response),
         ];
-        let derives = derives
-            .iter()
-            .filter(|(_, has)| *has)
-            .map(|(name, _)| name.to_string());
-        writeln!(
-            self.out,
-            "\n#[derive({})]\npub struct {type_name} {{",
-            list(derives)
-        )?;
+        let derives = derives.iter().filter(|(_, has)| *has).map(|(name, _)| name.to_string());
+        writeln!(self.out, "\n#[derive({})]\npub struct {type_name} {{", list(derives))?;
         for (field, member) in &shape.members {
             if service.shape(&member.shape).eventstream {
                 continue;
@@ -312,16 +283,8 @@ impl validation::Validate for {type_name} {{
     fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {{"
         )?;
         for (field, member) in service.validation_order(name) {
-            let presence = if shape.requires(field) {
-                "required"
-            } else {
-                "optional"
-            };
-            let secret = if service.is_sensitive(&member.shape) {
-                ".sensitive()"
-            } else {
-                ""
-            };
+            let presence = if shape.requires(field) { "required" } else { "optional" };
+            let secret = if service.is_sensitive(&member.shape) { ".sensitive()" } else { "" };
             let at = format!("at.member({:?}){secret}", names::in_message(field));
             let rule = match service.is_recursive(name, member) {
                 true => format!(
@@ -338,11 +301,7 @@ impl validation::Validate for {type_name} {{
             field if shape.requires(name) => format!("{field}: {field}?"),
             field => field,
         });
-        Ok(writeln!(
-            self.out,
-            "        Some(Self {{ {} }})\n    }}\n}}",
-            list(fields)
-        )?)
+        Ok(writeln!(self.out, "        Some(Self {{ {} }})\n    }}\n}}", list(fields))?)
     }
 
     fn event(&mut self, event: &str, type_name: &str) -> Result<()> {
@@ -380,10 +339,7 @@ impl From<{type_name}> for protocol::Event<{type_name}> {{
             }
             let is_for_account = service.config.operations[name] == Scope::Account;
             if is_for_account && done.insert((input.clone(), "FromRequest")) {
-                writeln!(
-                    self.out,
-                    "\nimpl validation::FromRequest for {input} {{{AS_IT_IS}}}"
-                )?;
+                writeln!(self.out, "\nimpl validation::FromRequest for {input} {{{AS_IT_IS}}}")?;
             }
         }
         Ok(())

@@ -45,10 +45,7 @@ fn main() -> Result<()> {
                 model.merge(other?);
             }
             if !model.is_rest() {
-                model
-                    .operations
-                    .values_mut()
-                    .for_each(|operation| operation.http = None);
+                model.operations.values_mut().for_each(|operation| operation.http = None);
             }
             if !operations.is_empty() {
                 model.keep_only(operations);

@@ -33,9 +33,7 @@ mod tests {
     use super::*;
 
     fn matches(pattern: &str, string: &str) -> bool {
-        regex::Regex::new(&translate(pattern).unwrap())
-            .unwrap()
-            .is_match(string)
+        regex::Regex::new(&translate(pattern).unwrap()).unwrap().is_match(string)
     }
 
     #[test]

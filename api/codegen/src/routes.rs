@@ -12,15 +12,9 @@ use crate::types::list;
 pub(crate) fn table(service: &Service) -> Result<String> {
     let mut out = "\npub(crate) const ROUTES: &[protocol::Route] = &[\n".to_owned();
     for (name, operation) in &service.model.operations {
-        let http = operation
-            .http
-            .as_ref()
-            .with_context(|| format!("{name} has no route"))?;
+        let http = operation.http.as_ref().with_context(|| format!("{name} has no route"))?;
         let (method, path) = (&http.method, &http.request_uri);
-        ensure!(
-            !path.contains(['+', '?']),
-            "{name}: the path {path} is not supported"
-        );
+        ensure!(!path.contains(['+', '?']), "{name}: the path {path} is not supported");
         writeln!(
             out,
             "    protocol::Route {{

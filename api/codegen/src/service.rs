@@ -60,9 +60,7 @@ impl Override {
         shape.values = self.values.as_ref().unwrap_or(&shape.values).clone();
         shape.required = self.required.as_ref().unwrap_or(&shape.required).clone();
         let place = |name: &String| self.order.iter().position(|other| other == name);
-        shape
-            .members
-            .sort_by_key(|(name, _)| place(name).unwrap_or(usize::MAX));
+        shape.members.sort_by_key(|(name, _)| place(name).unwrap_or(usize::MAX));
         shape.pattern = self.pattern.clone().or(shape.pattern.take());
         shape.min = self.min.clone().or(shape.min.take());
         shape.max = self.max.clone().or(shape.max.take());
@@ -81,10 +79,7 @@ pub(crate) struct Service {
 
 impl Service {
     pub(crate) fn new(mut model: Model, config: Config) -> Result<Service> {
-        ensure!(
-            model.metadata.protocols != ["rest-xml"],
-            "REST with XML is not supported"
-        );
+        ensure!(model.metadata.protocols != ["rest-xml"], "REST with XML is not supported");
         for (name, changes) in &config.shapes {
             let shape = model.shapes.get_mut(name);
             changes.apply(shape.with_context(|| format!("the model has no shape {name}"))?);
@@ -93,18 +88,16 @@ impl Service {
             let old = model.shapes.insert(name.clone(), Shape::default());
             old.with_context(|| format!("the model has no shape {name}"))?;
         }
-        let stored = Vec::from_iter(config.stored_shapes.iter().map(|name| Member {
-            shape: name.clone(),
-            ..Member::default()
-        }));
+        let stored = Vec::from_iter(
+            config
+                .stored_shapes
+                .iter()
+                .map(|name| Member { shape: name.clone(), ..Member::default() }),
+        );
         for shape in model.shapes.values_mut() {
-            shape
-                .members
-                .retain(|(name, _)| !config.ignored_members.contains(name));
+            shape.members.retain(|(name, _)| !config.ignored_members.contains(name));
         }
-        model
-            .operations
-            .retain(|name, _| config.operations.contains_key(name));
+        model.operations.retain(|name, _| config.operations.contains_key(name));
         for name in config.operations.keys() {
             let operation = model.operations.get_mut(name);
             let operation =
@@ -115,28 +108,19 @@ impl Service {
                 model.shapes.insert(input.shape.clone(), Shape::default());
             }
         }
-        let mut service = Service {
-            model,
-            config,
-            in_requests: BTreeSet::new(),
-            in_responses: BTreeSet::new(),
-        };
+        let mut service =
+            Service { model, config, in_requests: BTreeSet::new(), in_responses: BTreeSet::new() };
         let operations = || service.model.operations.values();
         service.in_requests = service.reach(operations().flat_map(|o| &o.input), |_, _| true);
-        service.in_responses = service.reach(
-            operations().flat_map(|o| &o.output).chain(&stored),
-            |parent, child| {
+        service.in_responses =
+            service.reach(operations().flat_map(|o| &o.output).chain(&stored), |parent, child| {
                 let is_replaced = service.response_type(parent, child).is_some();
                 !is_replaced && !service.shape(child).exception
-            },
-        );
+            });
         for name in service.in_requests.union(&service.in_responses) {
             let shape = service.shape(name);
             ensure!(!shape.document, "{name}: documents are not supported");
-            ensure!(
-                shape.timestamp_format.is_none(),
-                "{name}: timestampFormat is not supported"
-            );
+            ensure!(shape.timestamp_format.is_none(), "{name}: timestampFormat is not supported");
         }
         Ok(service)
     }
@@ -162,9 +146,7 @@ impl Service {
 
     /// The members of a structure in the order of their violations: by name, but for the last ones.
     pub(crate) fn validation_order(&self, structure: &str) -> Vec<&(String, Member)> {
-        let own = self
-            .overrides(structure)
-            .and_then(|own| own.validated_last.as_ref());
+        let own = self.overrides(structure).and_then(|own| own.validated_last.as_ref());
         let last = own.unwrap_or(&self.config.validated_last);
         let mut members: Vec<_> = self.shape(structure).members.iter().collect();
         members.sort_by_key(|(name, _)| (last.contains(name), name));

@@ -47,10 +47,7 @@ impl Editor {
             Some(list) => serde_json::from_str(list.get()).ok()?,
             None => Vec::new(),
         };
-        Some(Editor {
-            members,
-            statements,
-        })
+        Some(Editor { members, statements })
     }
 
     /// Sets `Version` and `Id` where they are missing.
@@ -68,35 +65,19 @@ impl Editor {
 
     /// Whether a statement has this label.
     pub fn has(&self, label: &str) -> bool {
-        self.statements
-            .iter()
-            .any(|statement| has_label(statement, label))
+        self.statements.iter().any(|statement| has_label(statement, label))
     }
 
     /// Appends a statement that allows what the permission says.
     pub fn add(&mut self, permission: &Permission<'_>) {
-        let Permission {
-            partition, service, ..
-        } = *permission;
-        let root = |id| {
-            Arn {
-                partition,
-                ..Arn::iam("", id, "root")
-            }
-            .to_string()
-        };
+        let Permission { partition, service, .. } = *permission;
+        let root = |id| Arn { partition, ..Arn::iam("", id, "root") }.to_string();
         let roots = permission.accounts.iter().copied().map(root);
-        let actions = permission
-            .actions
-            .iter()
-            .map(|action| format!("{service}:{action}"));
+        let actions = permission.actions.iter().map(|action| format!("{service}:{action}"));
         self.statements.push(raw(&BTreeMap::from([
             ("Action", one_or_list(actions.collect())),
             ("Effect", raw(&"Allow")),
-            (
-                "Principal",
-                raw(&BTreeMap::from([("AWS", one_or_list(roots.collect()))])),
-            ),
+            ("Principal", raw(&BTreeMap::from([("AWS", one_or_list(roots.collect()))]))),
             ("Resource", raw(&permission.resource)),
             ("Sid", raw(&permission.label)),
         ])));

@@ -183,10 +183,7 @@ fn conditions(json: &Value) -> Option<Vec<Condition>> {
                 operator,
                 if_exists: bare != name,
                 key: key.clone(),
-                values: one_or_more(Some(values))
-                    .iter()
-                    .map(scalar)
-                    .collect::<Option<_>>()?,
+                values: one_or_more(Some(values)).iter().map(scalar).collect::<Option<_>>()?,
             });
         }
     }
@@ -206,10 +203,7 @@ fn optional<T>(member: Option<&Value>, parse: impl Fn(&Value) -> Option<T>) -> O
 
 /// One string, or a list of at least one.
 fn strings(json: &Value) -> Option<Vec<String>> {
-    let all: Vec<String> = one_or_more(Some(json))
-        .iter()
-        .map(string)
-        .collect::<Option<_>>()?;
+    let all: Vec<String> = one_or_more(Some(json)).iter().map(string).collect::<Option<_>>()?;
     (!all.is_empty()).then_some(all)
 }
 
@@ -238,10 +232,7 @@ mod tests {
     fn is_valid_with(name: &str, value: Value) -> bool {
         let mut statement = json!({"Effect": "Allow", "Principal": "*", "Action": "sns:Publish"});
         statement[name] = value;
-        statement
-            .as_object_mut()
-            .unwrap()
-            .retain(|_, value| !value.is_null());
+        statement.as_object_mut().unwrap().retain(|_, value| !value.is_null());
         parse(json!({"Statement": [statement]})).is_some()
     }
 
@@ -289,14 +280,8 @@ mod tests {
         let statement = Statement {
             sid: Some("s".into()),
             effect: Effect::Deny,
-            principals: Some(Element {
-                negated: false,
-                values: principals,
-            }),
-            actions: Element {
-                negated: true,
-                values: vec!["sqs:*".into()],
-            },
+            principals: Some(Element { negated: false, values: principals }),
+            actions: Element { negated: true, values: vec!["sqs:*".into()] },
             resources: None,
             conditions: vec![Condition {
                 quantifier: Some(Quantifier::ForAllValues),
@@ -306,10 +291,7 @@ mod tests {
                 values: vec!["1".into(), "2".into()],
             }],
         };
-        let expected = Policy {
-            version: "2012-10-17",
-            statements: vec![statement],
-        };
+        let expected = Policy { version: "2012-10-17", statements: vec![statement] };
         assert_eq!(policy, Some(expected));
     }
 }

@@ -41,11 +41,7 @@ fn note() -> Note {
 /// Status, content type and body of a reply.
 fn said(response: &Response<Body>) -> (u16, &str, &[u8]) {
     let content_type = response.headers()["content-type"].to_str().unwrap();
-    (
-        response.status().as_u16(),
-        content_type,
-        response.body().whole().unwrap(),
-    )
+    (response.status().as_u16(), content_type, response.body().whole().unwrap())
 }
 
 #[track_caller]
@@ -100,28 +96,15 @@ fn query() {
 #[test]
 fn rest_json() {
     let body = r#"{"Content":"//4=","Written":1767225600.25,"Labels":{"k":"v"}}"#;
-    let put = call(
-        "PUT /2026-01-01/notes/a%20b/",
-        "content-type: application/json",
-        body,
-    );
+    let put = call("PUT /2026-01-01/notes/a%20b/", "content-type: application/json", body);
     check(&put, 201, "application/json", JSON_NOTE);
     let get = call("GET /2026-01-01/notes/x?edition=7", "x-notes-draft: true", "");
-    let wanted = Wanted {
-        name: Some("x".to_owned()),
-        edition: Some(7),
-        draft: Some(true),
-    };
+    let wanted = Wanted { name: Some("x".to_owned()), edition: Some(7), draft: Some(true) };
     assert_eq!(get.operation, Operation::GetNote);
     assert_eq!(get.decode::<Wanted>(), Ok(wanted));
     check_error(&get, 404, r#"{"message":"There is no such note."}"#);
     let wrong = call("GET /2026-01-01/notes/x?edition=last", "", "");
-    assert!(
-        wrong
-            .decode::<Wanted>()
-            .unwrap_err()
-            .is(&api::error::SERIALIZATION)
-    );
+    assert!(wrong.decode::<Wanted>().unwrap_err().is(&api::error::SERIALIZATION));
     let error = wrong.fail(&ApiError::new(&NO_SUCH_NOTE, ""), ID);
     assert_eq!(error.headers()["x-amzn-errortype"], "NoSuchNote");
 }
@@ -157,20 +140,12 @@ fn cbor_that_is_none_is_rejected() {
 
 /// The messages of a stream that fails after its first event.
 fn stream_of(call: &Call<Operation>) -> Vec<Bytes> {
-    let event = |name| {
-        Ok(Event {
-            name,
-            members: note(),
-        })
-    };
+    let event = |name| Ok(Event { name, members: note() });
     let failure = Err(ApiError::new(&NO_SUCH_NOTE, "There is no such note."));
     // What comes after the error never comes to an end.
     let events = stream::iter([event("Written"), failure]).chain(stream::pending());
     let response = call.stream(&serde_json::json!({}), events, ID);
-    assert_eq!(
-        response.headers()["content-type"],
-        "application/vnd.amazon.eventstream"
-    );
+    assert_eq!(response.headers()["content-type"], "application/vnd.amazon.eventstream");
     match response.into_body() {
         Body::Stream(_) => panic!("no operation of these tests streams data"),
         Body::Events(events) => events.collect().now_or_never().unwrap(),

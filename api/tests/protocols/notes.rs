@@ -99,12 +99,7 @@ impl protocol::Operation for Operation {
 }
 
 const fn operation(name: &'static str) -> OperationSpec {
-    OperationSpec {
-        name,
-        on_resource: false,
-        has_result: true,
-        members: &[],
-    }
+    OperationSpec { name, on_resource: false, has_result: true, members: &[] }
 }
 
 /// The input of `PutNote`, and the output of both.
@@ -143,9 +138,7 @@ impl protocol::Input for Wanted {
 
     fn check(wanted: Wanted, _: &Caller) -> Result<Wanted, ApiError> {
         let has_name = wanted.name.is_some();
-        has_name
-            .then_some(wanted)
-            .ok_or_else(|| missing_parameter("Name"))
+        has_name.then_some(wanted).ok_or_else(|| missing_parameter("Name"))
     }
 
     fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {

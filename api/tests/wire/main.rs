@@ -25,21 +25,14 @@ fn transcripts() {
         "each operation has a file for each protocol"
     );
     let sns = files("testdata/sns");
-    assert!(
-        sns.len() >= api::sns::Operation::ALL.len(),
-        "each operation has a file"
-    );
+    assert!(sns.len() >= api::sns::Operation::ALL.len(), "each operation has a file");
     let kinesis = files("testdata/kinesis");
     assert!(
         kinesis.len() > api::kinesis::Operation::ALL.len(),
         "each operation has a file, and CBOR has one"
     );
     let dynamodb = files("testdata/dynamodb");
-    assert_eq!(
-        dynamodb.len(),
-        api::dynamodb::Operation::ALL.len(),
-        "each operation has a file"
-    );
+    assert_eq!(dynamodb.len(), api::dynamodb::Operation::ALL.len(), "each operation has a file");
     let all = sqs.into_iter().chain(sns).chain(kinesis).chain(dynamodb);
     let all = all.chain(files("testdata/cloudwatch"));
     let all = all.chain(files("testdata/lambda"));
@@ -110,16 +103,13 @@ fn is_cbor(headers: &HeaderMap) -> bool {
 }
 
 fn request(text: &str) -> (Parts, Bytes) {
-    let text = text
-        .split_inclusive('\n')
-        .skip_while(|line| line.starts_with('#'))
-        .collect::<String>();
+    let text =
+        text.split_inclusive('\n').skip_while(|line| line.starts_with('#')).collect::<String>();
     let (head, body) = text.split_once("\n\n").unwrap_or((&text, ""));
     let mut lines = head.lines();
     let mut first = lines.next().unwrap().split(' ');
-    let mut request = http::Request::builder()
-        .method(first.next().unwrap())
-        .uri(first.next().unwrap());
+    let mut request =
+        http::Request::builder().method(first.next().unwrap()).uri(first.next().unwrap());
     for line in lines {
         let (name, value) = line.split_once(": ").unwrap();
         request = request.header(name, value);
@@ -127,10 +117,6 @@ fn request(text: &str) -> (Parts, Bytes) {
     let body = Bytes::copy_from_slice(body.trim_end_matches('\n').as_bytes());
     let (head, ()) = request.body(()).unwrap().into_parts();
     let is_hex = is_cbor(&head.headers);
-    let body = if is_hex {
-        hex::decode(&body).unwrap().into()
-    } else {
-        body
-    };
+    let body = if is_hex { hex::decode(&body).unwrap().into() } else { body };
     (head, body)
 }

@@ -19,17 +19,11 @@ pub fn decode(text: &str) -> Vec<u8> {
     if let Ok(bytes) = base64_simd::STANDARD.decode_to_vec(text) {
         return bytes;
     }
-    let mut digits: Vec<u8> = text
-        .bytes()
-        .take_while(|&b| b != b'=')
-        .filter_map(digit)
-        .collect();
+    let mut digits: Vec<u8> = text.bytes().take_while(|&b| b != b'=').filter_map(digit).collect();
     if digits.len() % 4 == 1 {
         digits.pop();
     }
-    LENIENT
-        .decode(digits)
-        .expect("digits of the alphabet, and not one too many, are base64")
+    LENIENT.decode(digits).expect("digits of the alphabet, and not one too many, are base64")
 }
 
 fn digit(byte: u8) -> Option<u8> {

@@ -75,10 +75,7 @@ impl Host {
             Some(address) => address.parse::<Ipv6Addr>().is_ok(),
             None => !name.is_empty() && name.bytes().all(is_host_byte),
         };
-        is_valid.then(|| Host {
-            name: name.to_owned(),
-            port,
-        })
+        is_valid.then(|| Host { name: name.to_owned(), port })
     }
 }
 
@@ -118,9 +115,7 @@ pub fn is_path(path: &str) -> bool {
 /// `/<account>/<name>`.
 pub fn path_of(path: &str) -> &str {
     let path = path.trim_end_matches('/');
-    let resource = path
-        .rsplit_once('/')
-        .and_then(|(path, _name)| path.rsplit_once('/'));
+    let resource = path.rsplit_once('/').and_then(|(path, _name)| path.rsplit_once('/'));
     match resource {
         Some((before, account)) if AccountId::parse(account).is_some() => without_region(before),
         _ => path,

@@ -123,11 +123,7 @@ pub struct ApiError {
 impl ApiError {
     /// An error of the given kind. A message of more than 16 KiB is cut.
     pub fn new(spec: &'static ErrorSpec, message: impl Into<Cow<'static, str>>) -> ApiError {
-        ApiError {
-            spec,
-            message: crate::text::truncate_message(message.into()),
-            members: None,
-        }
+        ApiError { spec, message: crate::text::truncate_message(message.into()), members: None }
     }
 
     /// Adds members that the JSON protocols show next to the message.
@@ -301,18 +297,12 @@ pub fn https_required() -> ApiError {
 
 /// [`ACCESS_DENIED`], with the resource named in the message.
 pub fn access_denied(resource: &str) -> ApiError {
-    ApiError::new(
-        &ACCESS_DENIED,
-        format!("Access to the resource {resource} is denied."),
-    )
+    ApiError::new(&ACCESS_DENIED, format!("Access to the resource {resource} is denied."))
 }
 
 /// [`MISSING_PARAMETER`].
 pub fn missing_parameter(member: &str) -> ApiError {
-    ApiError::new(
-        &MISSING_PARAMETER,
-        format!("The request must contain the parameter {member}."),
-    )
+    ApiError::new(&MISSING_PARAMETER, format!("The request must contain the parameter {member}."))
 }
 
 /// [`INVALID_PARAMETER_VALUE`] in AWS's usual wording.

@@ -43,11 +43,7 @@ impl List {
     /// The name in a token of this list.
     pub fn open(self, token: &str) -> Result<String, BadToken> {
         let (list, name) = decode(token).ok_or(BadToken::Unknown)?;
-        if list == self {
-            Ok(name)
-        } else {
-            Err(BadToken::WrongList)
-        }
+        if list == self { Ok(name) } else { Err(BadToken::WrongList) }
     }
 }
 

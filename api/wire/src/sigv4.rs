@@ -66,9 +66,7 @@ impl<'a> Signature<'a> {
 
 /// A field of the `Authorization` header.
 pub(crate) fn field<'a>(fields: &'a str, name: &str) -> Option<&'a str> {
-    fields
-        .split(',')
-        .find_map(|field| field.trim().strip_prefix(name)?.strip_prefix('='))
+    fields.split(',').find_map(|field| field.trim().strip_prefix(name)?.strip_prefix('='))
 }
 
 /// When a request was signed, by the clock of its client, if a header says so: `20260131T120000Z`.
@@ -84,10 +82,7 @@ pub(crate) fn parse_time(text: &str) -> Option<Timestamp> {
     };
     let ((year, month, day), (hour, minute, second)) = (split(date, 8)?, split(time, 6)?);
     let date = chrono::NaiveDate::from_ymd_opt(year.try_into().ok()?, month, day)?;
-    let millis = date
-        .and_hms_opt(hour, minute, second)?
-        .and_utc()
-        .timestamp_millis();
+    let millis = date.and_hms_opt(hour, minute, second)?.and_utc().timestamp_millis();
     Timestamp::from_millis(millis.try_into().ok()?)
 }
 

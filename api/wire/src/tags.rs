@@ -101,8 +101,7 @@ pub fn check(
 fn has_only(text: &str, symbols: &str) -> bool {
     // Tabs and newlines count as white space, but AWS rejects them.
     let is_space = |c: char| c.is_whitespace() && !c.is_control();
-    text.chars()
-        .all(|c| c.is_alphanumeric() || is_space(c) || symbols.contains(c))
+    text.chars().all(|c| c.is_alphanumeric() || is_space(c) || symbols.contains(c))
 }
 
 #[cfg(test)]

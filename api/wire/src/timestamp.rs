@@ -68,11 +68,7 @@ impl Timestamp {
         let [year, month, day] = numbers(date, '-')?;
         let [hour, minute, second] = numbers(time, ':')?;
         let is_fraction = fraction.bytes().all(|digit| digit.is_ascii_digit());
-        let millis = format!("{fraction:0<3}")
-            .get(..3)
-            .filter(|_| is_fraction)?
-            .parse()
-            .ok()?;
+        let millis = format!("{fraction:0<3}").get(..3).filter(|_| is_fraction)?.parse().ok()?;
         let date = NaiveDate::from_ymd_opt(year.try_into().ok()?, month, day)?;
         let time = date.and_hms_milli_opt(hour, minute, second, millis)?.and_utc();
         time.timestamp_millis().try_into().ok().map(Timestamp)
@@ -91,9 +87,7 @@ fn numbers(text: &str, separator: char) -> Option<[u32; 3]> {
 
 /// The date and time of a number of milliseconds since 1970. It saturates in the year 262142.
 pub fn utc(millis: u64) -> DateTime<Utc> {
-    let time = i64::try_from(millis)
-        .ok()
-        .and_then(DateTime::from_timestamp_millis);
+    let time = i64::try_from(millis).ok().and_then(DateTime::from_timestamp_millis);
     time.unwrap_or(DateTime::<Utc>::MAX_UTC)
 }
 
@@ -104,10 +98,7 @@ impl fmt::Display for Timestamp {
         let (year, month, day) = (time.year(), time.month(), time.day());
         let (hour, minute, second) = (time.hour(), time.minute(), time.second());
         let millis = self.0 % 1000;
-        write!(
-            f,
-            "{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{millis:03}Z"
-        )
+        write!(f, "{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{millis:03}Z")
     }
 }
 
@@ -204,10 +195,7 @@ mod tests {
     fn cbor_has_milliseconds_with_or_without_a_tag() {
         let whole = b"\x1b\x00\x00\x01\x9b\x76\xda\xa8\xfa";
         assert_eq!(from_cbor(whole), Some(1_767_225_600_250));
-        assert_eq!(
-            from_cbor(&[b"\xc1", &whole[..]].concat()),
-            Some(1_767_225_600_250)
-        );
+        assert_eq!(from_cbor(&[b"\xc1", &whole[..]].concat()), Some(1_767_225_600_250));
         // 1500.4 as a double, and 1500 as a half.
         let fraction = [&b"\xc1\xfb"[..], &1500.4_f64.to_be_bytes()].concat();
         assert_eq!(from_cbor(&fraction), Some(1500));

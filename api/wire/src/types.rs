@@ -42,9 +42,7 @@ impl Region {
     pub fn parse(text: &str) -> Option<Region> {
         let valid = (1..=32).contains(&text.len())
             && text.as_bytes()[0].is_ascii_lowercase()
-            && text
-                .bytes()
-                .all(|b| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-');
+            && text.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-');
         valid.then(|| Region(text.to_owned()))
     }
 
@@ -95,9 +93,7 @@ impl MessageId {
 pub(crate) fn parse_uuid(text: &str) -> Option<[u8; 16]> {
     let mut given = text.bytes().filter(|byte| *byte != b'-');
     let digits: [u8; 32] = std::array::from_fn(|_| given.next().unwrap_or_default());
-    <[u8; 16]>::from_hex(digits)
-        .ok()
-        .filter(|_| given.next().is_none())
+    <[u8; 16]>::from_hex(digits).ok().filter(|_| given.next().is_none())
 }
 
 impl fmt::Display for MessageId {

@@ -39,9 +39,7 @@ pub fn watch(directory: &Path, journal: Rc<Journal>) -> anyhow::Result<()> {
     tokio::task::spawn_local(async move {
         while let Some(took) = told.recv().await {
             let took = took.as_secs_f64();
-            journal.note(format!(
-                "this machine's disk took {took:.1} s for one sync of one byte"
-            ));
+            journal.note(format!("this machine's disk took {took:.1} s for one sync of one byte"));
         }
     });
     Ok(())

@@ -93,18 +93,12 @@ impl Journal {
         let path = directory.join(FILE);
         let file = OpenOptions::new().create_new(true).append(true).open(&path);
         let file = RefCell::new(file.with_context(|| path.display().to_string())?);
-        Ok(Journal {
-            file,
-            began_ms: unix_ms(),
-        })
+        Ok(Journal { file, began_ms: unix_ms() })
     }
 
     /// Adds a line. A full disk of the harness is shown, and ends nothing.
     pub fn add(&self, event: Event) {
-        let entry = Entry {
-            unix_ms: unix_ms(),
-            event,
-        };
+        let entry = Entry { unix_ms: unix_ms(), event };
         let seconds = entry.unix_ms.saturating_sub(self.began_ms) as f64 / 1000.0;
         eprintln!("{seconds:>8.1} s  {}", entry.event);
         let mut text = serde_json::to_vec(&entry).unwrap_or_default();
@@ -121,10 +115,7 @@ impl Journal {
 
     /// Adds what breaks a rule.
     pub fn wrong(&self, rule: &str, what: impl Into<String>) {
-        self.add(Event::Wrong {
-            rule: rule.to_owned(),
-            what: what.into(),
-        });
+        self.add(Event::Wrong { rule: rule.to_owned(), what: what.into() });
     }
 }
 
@@ -133,9 +124,7 @@ impl std::fmt::Display for Event {
         match self {
             Event::Note { what } => f.write_str(what),
             Event::Wrong { rule, what } => write!(f, "WRONG, {rule}: {what}"),
-            Event::Begun {
-                fault, kind, what, ..
-            } => write!(f, "fault {fault} ({kind}): {what}"),
+            Event::Begun { fault, kind, what, .. } => write!(f, "fault {fault} ({kind}): {what}"),
             Event::Over { fault } => write!(f, "fault {fault} is over"),
             Event::Healed { fault } => write!(f, "fault {fault} is healed"),
             Event::Skipped { fault, kind, why } => {
@@ -155,8 +144,5 @@ impl std::fmt::Display for Event {
 pub fn read(directory: &Path) -> anyhow::Result<Vec<Entry>> {
     let path = directory.join(FILE);
     let text = std::fs::read_to_string(&path).with_context(|| path.display().to_string())?;
-    Ok(text
-        .lines()
-        .filter_map(|line| serde_json::from_str(line).ok())
-        .collect())
+    Ok(text.lines().filter_map(|line| serde_json::from_str(line).ok()).collect())
 }

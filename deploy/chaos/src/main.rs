@@ -32,16 +32,10 @@ fn main() -> ExitCode {
 fn execute(command: Command) -> anyhow::Result<ExitCode> {
     match command {
         Command::Run(options) => {
-            let runtime = tokio::runtime::Builder::new_current_thread()
-                .enable_all()
-                .build()?;
+            let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
             let outside = options.target == Where::Local && !sandbox::is_inside();
             let code = LocalSet::new().block_on(&runtime, async {
-                if outside {
-                    sandbox::enter().await
-                } else {
-                    whole_run(&options).await
-                }
+                if outside { sandbox::enter().await } else { whole_run(&options).await }
             });
             // A thread may still wait for standard input.
             runtime.shutdown_background();
@@ -148,11 +142,7 @@ fn remove_data(plan: &Plan, directory: &Path) {
 }
 
 fn plan(options: &Run) -> anyhow::Result<Plan> {
-    let file = options
-        .schedule
-        .as_deref()
-        .map(schedule::File::read)
-        .transpose()?;
+    let file = options.schedule.as_deref().map(schedule::File::read).transpose()?;
     let from_file = file.as_ref();
     let minutes = options.minutes.map(|minutes| minutes * 60.0);
     let load_s = minutes.or_else(|| from_file?.load_s).unwrap_or(180.0);
@@ -187,11 +177,9 @@ fn plan(options: &Run) -> anyhow::Result<Plan> {
     }
     plan.schedule = match file {
         Some(file) => file.fault,
-        None => schedule::draw(
-            plan.seed,
-            Duration::from_secs_f64(load_s - calm_s),
-            &kinds(options)?,
-        ),
+        None => {
+            schedule::draw(plan.seed, Duration::from_secs_f64(load_s - calm_s), &kinds(options)?)
+        }
     };
     Ok(plan)
 }
@@ -211,26 +199,16 @@ fn kinds(options: &Run) -> anyhow::Result<Vec<&'static faults::Fault>> {
 fn binaries(options: &Run) -> anyhow::Result<(PathBuf, Option<PathBuf>)> {
     let beside = std::env::current_exe()?.with_file_name("millrace");
     let binary = options.binary.clone().unwrap_or(beside);
-    let before = options
-        .binary_before
-        .as_ref()
-        .map(|path| path.canonicalize())
-        .transpose()?;
+    let before = options.binary_before.as_ref().map(|path| path.canonicalize()).transpose()?;
     let hint = "build it with `cargo build -p node`, or say --binary";
-    let binary = binary
-        .canonicalize()
-        .with_context(|| format!("{}: {hint}", binary.display()))?;
+    let binary = binary.canonicalize().with_context(|| format!("{}: {hint}", binary.display()))?;
     Ok((binary, before))
 }
 
 fn version(binary: &Path) -> anyhow::Result<String> {
     let output = std::process::Command::new(binary).arg("--version").output();
     let output = output.with_context(|| binary.display().to_string())?;
-    ensure!(
-        output.status.success(),
-        "{} does not say its version",
-        binary.display()
-    );
+    ensure!(output.status.success(), "{} does not say its version", binary.display());
     let text = String::from_utf8_lossy(&output.stdout).trim().to_owned();
     Ok(format!("{text} ({})", binary.display()))
 }

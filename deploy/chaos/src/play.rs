@@ -38,12 +38,7 @@ pub async fn play(stage: &Rc<Stage>, schedule: &[Occurrence], began: Instant, ti
             break;
         }
         if began.elapsed() + Duration::from_secs_f64(occurrence.lasts_s) > time {
-            skip(
-                stage,
-                number,
-                occurrence,
-                "there is no time left for it".to_owned(),
-            );
+            skip(stage, number, occurrence, "there is no time left for it".to_owned());
             continue;
         }
         running.spawn_local(one(stage.clone(), number, occurrence.clone()));

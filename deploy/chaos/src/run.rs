@@ -44,9 +44,7 @@ pub async fn run(
         interrupted: interrupted.clone(),
     });
     let (mut clients, mut pipe) = begin_clients(directory, &interrupted).await?;
-    stage
-        .clients
-        .set(clients.id().and_then(|id| Pid::from_raw(id.try_into().ok()?)));
+    stage.clients.set(clients.id().and_then(|id| Pid::from_raw(id.try_into().ok()?)));
     journal.add(Event::Loading);
     let began = Instant::now();
     let load = Duration::from_millis(plan.load_ms);
@@ -109,13 +107,8 @@ async fn begin_clients(
             line = lines.next_line() => Ok(line?),
         }
     };
-    let first = timeout(BEGIN_LIMIT, first)
-        .await
-        .context("the clients do not begin")??;
-    anyhow::ensure!(
-        first.as_deref() == Some("loading"),
-        "the clients did not begin: {first:?}"
-    );
+    let first = timeout(BEGIN_LIMIT, first).await.context("the clients do not begin")??;
+    anyhow::ensure!(first.as_deref() == Some("loading"), "the clients did not begin: {first:?}");
     let pipe = clients.stdin.take();
     Ok((clients, pipe))
 }

@@ -32,22 +32,9 @@ pub async fn enter() -> anyhow::Result<ExitCode> {
     if !rustix::process::geteuid().is_root() {
         command.arg("--map-root-user");
     }
-    command.args([
-        "--mount",
-        "--net",
-        "--pid",
-        "--fork",
-        "--kill-child=SIGKILL",
-        "--mount-proc",
-    ]);
-    command
-        .arg(std::env::current_exe()?)
-        .args(std::env::args_os().skip(1));
-    let mut child = command
-        .env(INSIDE, "1")
-        .stdin(Stdio::piped())
-        .kill_on_drop(true)
-        .spawn();
+    command.args(["--mount", "--net", "--pid", "--fork", "--kill-child=SIGKILL", "--mount-proc"]);
+    command.arg(std::env::current_exe()?).args(std::env::args_os().skip(1));
+    let mut child = command.env(INSIDE, "1").stdin(Stdio::piped()).kill_on_drop(true).spawn();
     let child = child
         .as_mut()
         .map_err(|error| anyhow::anyhow!("setpriv and unshare cannot be run: {error}"))?;
@@ -63,10 +50,7 @@ pub async fn enter() -> anyhow::Result<ExitCode> {
             _ = terminate.recv() => drop(pipe.take()),
         }
     };
-    let code = status
-        .code()
-        .or_else(|| Some(128 + status.signal()?))
-        .unwrap_or(1);
+    let code = status.code().or_else(|| Some(128 + status.signal()?)).unwrap_or(1);
     Ok(ExitCode::from(u8::try_from(code).unwrap_or(1)))
 }
 
@@ -112,12 +96,7 @@ pub fn interrupted() -> anyhow::Result<CancellationToken> {
 /// If it cannot be mounted.
 pub fn hide_namespaces() -> anyhow::Result<()> {
     const PLACE: &str = "/run";
-    let status = std::process::Command::new("mount")
-        .args(["-t", "tmpfs", "chaos", PLACE])
-        .status();
-    anyhow::ensure!(
-        status.context("mount cannot be run")?.success(),
-        "{PLACE} cannot be hidden"
-    );
+    let status = std::process::Command::new("mount").args(["-t", "tmpfs", "chaos", PLACE]).status();
+    anyhow::ensure!(status.context("mount cannot be run")?.success(), "{PLACE} cannot be hidden");
     Ok(())
 }

@@ -43,15 +43,10 @@ impl Stage {
     pub async fn leaders(&self) -> BTreeMap<String, u64> {
         let mut leaders = BTreeMap::new();
         let members = self.target.members();
-        let asked = members
-            .iter()
-            .map(|node| async { (*node, self.target.status(*node).await) });
+        let asked = members.iter().map(|node| async { (*node, self.target.status(*node).await) });
         for (node, status) in futures::future::join_all(asked).await {
             for replica in status.into_iter().flat_map(|status| status.replicas) {
-                let name = replica
-                    .queue
-                    .as_deref()
-                    .and_then(|queue| queue.rsplit('/').next());
+                let name = replica.queue.as_deref().and_then(|queue| queue.rsplit('/').next());
                 if let Some(name) = name.filter(|_| replica.leads)
                     && self.steady.iter().any(|steady| steady == name)
                 {
@@ -65,10 +60,7 @@ impl Stage {
     /// The queues of the steady load that these nodes lead.
     pub async fn led_by(&self, nodes: &[u64]) -> Vec<String> {
         let leaders = self.leaders().await.into_iter();
-        leaders
-            .filter(|(_, leader)| nodes.contains(leader))
-            .map(|(queue, _)| queue)
-            .collect()
+        leaders.filter(|(_, leader)| nodes.contains(leader)).map(|(queue, _)| queue).collect()
     }
 
     /// A queue of the steady load and its leader, drawn; the occasion's node if it leads one.
@@ -87,11 +79,7 @@ impl Stage {
 
     /// All members but one.
     pub fn others(&self, node: u64) -> Vec<u64> {
-        self.target
-            .members()
-            .into_iter()
-            .filter(|other| *other != node)
-            .collect()
+        self.target.members().into_iter().filter(|other| *other != node).collect()
     }
 
     /// From each of one side to each of the other.
@@ -240,12 +228,7 @@ impl Occasion {
     pub fn begun(&mut self, what: String, hit: Vec<String>) {
         self.has_begun.set(true);
         let (fault, kind) = (self.number, self.kind.clone());
-        self.journal.add(Event::Begun {
-            fault,
-            kind,
-            what,
-            hit,
-        });
+        self.journal.add(Event::Begun { fault, kind, what, hit });
     }
 
     /// Waits until its time is over, or the run is to end.

@@ -65,11 +65,7 @@ impl FromStr for Choice {
         let mut names = Vec::new();
         for word in text.split(',') {
             let before = names.len();
-            names.extend(
-                WORKLOADS
-                    .iter()
-                    .filter(|name| **name == word || is_of(name, word)),
-            );
+            names.extend(WORKLOADS.iter().filter(|name| **name == word || is_of(name, word)));
             if names.len() == before {
                 let all = WORKLOADS.join(", ");
                 bail!("{word:?} is neither a service nor one of the workloads {all}");

@@ -7,10 +7,7 @@ use std::process::{Command, Output};
 use serde_json::json;
 
 fn chaos(words: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_chaos"))
-        .args(words)
-        .output()
-        .expect("the program runs")
+    Command::new(env!("CARGO_BIN_EXE_chaos")).args(words).output().expect("the program runs")
 }
 
 /// A run of one second in which one message was sent and acknowledged, and received if nothing is
@@ -28,11 +25,7 @@ fn write_run(directory: &Path, received: bool) {
     let done = |n: usize, reply| json!({"done": {"n": n, "at": 1_000 * n + 500, "attempts": 1, "reply": reply}});
     let mut history = vec![
         json!({"clock": 1_000_000}),
-        began(
-            0,
-            "CreateQueue",
-            json!({"QueueName": "steady-1", "Attributes": {}}),
-        ),
+        began(0, "CreateQueue", json!({"QueueName": "steady-1", "Attributes": {}})),
         done(0, json!({})),
         began(1, "SendMessage", json!({"MessageBody": "a <b>"})),
         done(1, json!({"MessageId": "id"})),
@@ -82,10 +75,7 @@ fn a_lost_message_fails_the_run() {
     let output = chaos(&["judge", directory.path().to_str().unwrap()]);
     assert_eq!(output.status.code(), Some(1), "{output:?}");
     let text = std::fs::read_to_string(directory.path().join("report.md")).unwrap();
-    assert!(
-        text.contains("FAILED: 1 violation") && text.contains("lost"),
-        "{text}"
-    );
+    assert!(text.contains("FAILED: 1 violation") && text.contains("lost"), "{text}");
     let page = std::fs::read_to_string(directory.path().join("report.html")).unwrap();
     assert!(page.contains("a &lt;b&gt;"), "what clients sent is no markup");
 }
@@ -93,33 +83,15 @@ fn a_lost_message_fails_the_run() {
 #[test]
 fn a_directory_without_a_run_is_an_error() {
     let directory = tempfile::tempdir().unwrap();
-    assert_eq!(
-        chaos(&["judge", directory.path().to_str().unwrap()])
-            .status
-            .code(),
-        Some(1)
-    );
-    assert_eq!(
-        chaos(&["run", "--schedule", "/nonexistent"]).status.code(),
-        Some(1)
-    );
+    assert_eq!(chaos(&["judge", directory.path().to_str().unwrap()]).status.code(), Some(1));
+    assert_eq!(chaos(&["run", "--schedule", "/nonexistent"]).status.code(), Some(1));
 }
 
 #[test]
 fn every_fault_is_listed() {
     let output = chaos(&["faults"]);
     let text = String::from_utf8(output.stdout).unwrap();
-    for name in [
-        "kill",
-        "pause",
-        "one_way",
-        "disk_full",
-        "rolling_upgrade",
-        "leave",
-    ] {
-        assert!(
-            text.lines().any(|line| line.starts_with(&format!("{name} "))),
-            "{name}: {text}"
-        );
+    for name in ["kill", "pause", "one_way", "disk_full", "rolling_upgrade", "leave"] {
+        assert!(text.lines().any(|line| line.starts_with(&format!("{name} "))), "{name}: {text}");
     }
 }

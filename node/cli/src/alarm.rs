@@ -46,9 +46,7 @@ impl Alarm {
         loop {
             let mut page = connection.invoke(CLOUDWATCH, "DescribeAlarms", &input).await?;
             alarms.extend(
-                items(&page["MetricAlarms"])
-                    .chain(items(&page["CompositeAlarms"]))
-                    .cloned(),
+                items(&page["MetricAlarms"]).chain(items(&page["CompositeAlarms"])).cloned(),
             );
             match page["NextToken"].take() {
                 Value::Null => break,
@@ -56,9 +54,7 @@ impl Alarm {
             }
         }
         alarms.sort_by_cached_key(|alarm| text(&alarm["AlarmName"]).to_owned());
-        let widths = alarms
-            .iter()
-            .map(|alarm| text(&alarm["AlarmName"]).chars().count());
+        let widths = alarms.iter().map(|alarm| text(&alarm["AlarmName"]).chars().count());
         let width = widths.max().unwrap_or_default();
         shared.print(&json!(alarms), alarms.iter().map(|alarm| line(alarm, width)));
         Ok(())

@@ -66,12 +66,8 @@ impl Bucket {
                     "<CreateBucketConfiguration><LocationConstraint>{region}\
                      </LocationConstraint></CreateBucketConfiguration>"
                 );
-                call(
-                    "PUT",
-                    path(bucket)?,
-                    if region == FIRST_REGION { "" } else { &place },
-                )
-                .await?;
+                call("PUT", path(bucket)?, if region == FIRST_REGION { "" } else { &place })
+                    .await?;
                 shared.done("created the bucket", bucket, json!({}))
             }
             Bucket::Delete(delete) => {
@@ -85,9 +81,7 @@ impl Bucket {
 
 /// A slash or a question mark in the name would select another operation.
 fn path(bucket: &str) -> anyhow::Result<String> {
-    let is_valid = bucket
-        .chars()
-        .all(|c| c.is_ascii_alphanumeric() || ".-".contains(c));
+    let is_valid = bucket.chars().all(|c| c.is_ascii_alphanumeric() || ".-".contains(c));
     let rule = "a bucket's name consists of letters, digits, dots and hyphens";
     anyhow::ensure!(is_valid && !bucket.is_empty(), Exit::Usage.because(rule));
     Ok(format!("/{bucket}"))

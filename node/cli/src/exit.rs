@@ -40,10 +40,7 @@ pub(crate) struct Failure {
 
 impl Exit {
     pub(crate) fn because(self, message: impl Into<String>) -> Failure {
-        Failure {
-            exit: self,
-            message: message.into(),
-        }
+        Failure { exit: self, message: message.into() }
     }
 }
 

@@ -44,16 +44,12 @@ impl Firehose {
             }
             Firehose::Show { stream } => {
                 let input = json!({ "DeliveryStreamName": stream });
-                let mut all = connection
-                    .invoke(FIREHOSE, "DescribeDeliveryStream", &input)
-                    .await?;
+                let mut all = connection.invoke(FIREHOSE, "DescribeDeliveryStream", &input).await?;
                 all["Status"] = connection.invoke(FIREHOSE, "GetDeliveryStatus", &input).await?;
                 shared.print(&all, summary(&all["DeliveryStreamDescription"], &all["Status"]));
             }
             Firehose::Create(flags) => {
-                DELIVERY_STREAM
-                    .create(&mut connection, shared, flags, json!({}))
-                    .await?
+                DELIVERY_STREAM.create(&mut connection, shared, flags, json!({})).await?
             }
             Firehose::Delete(flags) => {
                 DELIVERY_STREAM.delete(&mut connection, shared, flags).await?
@@ -92,22 +88,14 @@ fn summary(stream: &Value, status: &Value) -> Vec<String> {
     };
     let hints = &own["BufferingHints"];
     let bytes = HumanBytes(status["BacklogBytes"].as_u64().unwrap_or_default());
-    let flush = status["NextFlush"]
-        .as_f64()
-        .map(|seconds| utc(seconds as u64 * 1000).to_string());
+    let flush = status["NextFlush"].as_f64().map(|seconds| utc(seconds as u64 * 1000).to_string());
     // An error may quote a foreign server, which must not control the terminal.
-    let error = status["LastError"]
-        .as_str()
-        .unwrap_or("none")
-        .replace(char::is_control, " ");
+    let error = status["LastError"].as_str().unwrap_or("none").replace(char::is_control, " ");
     vec![
         format!("ARN:          {}", text(&stream["DeliveryStreamARN"])),
         format!("Source:       {}", source.unwrap_or("direct put")),
         format!("Destination:  {place}"),
-        format!(
-            "Hints:        {} MiB or {} s",
-            hints["SizeInMBs"], hints["IntervalInSeconds"]
-        ),
+        format!("Hints:        {} MiB or {} s", hints["SizeInMBs"], hints["IntervalInSeconds"]),
         format!("Buffers:      {}", status["Partitions"]),
         format!("Backlog:      {} records, {bytes}", status["BacklogRecords"]),
         format!("Next flush:   {}", flush.as_deref().unwrap_or("none")),

@@ -89,25 +89,14 @@ impl Function {
                 shared.print(&found, fields(&found));
                 Ok(())
             }
-            Function::Create {
-                create,
-                zip,
-                runtime,
-                handler,
-                role,
-            } => {
+            Function::Create { create, zip, runtime, handler, role } => {
                 let zip = BASE64_STANDARD.encode(std::fs::read(zip).context("cannot read --zip")?);
                 let mut input = json!({ "Runtime": runtime, "Handler": handler, "Role": role });
                 input["Code"]["ZipFile"] = zip.into();
                 let input = create.input("FunctionName", input).to_string();
-                let output = connection
-                    .send("lambda", Request::post(FUNCTIONS), input.into())
-                    .await?;
-                shared.done(
-                    "created the function",
-                    &create.name,
-                    serde_json::from_slice(&output)?,
-                )
+                let output =
+                    connection.send("lambda", Request::post(FUNCTIONS), input.into()).await?;
+                shared.done("created the function", &create.name, serde_json::from_slice(&output)?)
             }
             Function::Delete(delete) => {
                 delete.confirm("function")?;
@@ -115,22 +104,15 @@ impl Function {
                 connection.send("lambda", request, Bytes::new()).await?;
                 shared.done("deleted the function", &delete.name, json!({}))
             }
-            Function::Invoke {
-                function,
-                payload,
-                is_async,
-            } => {
+            Function::Invoke { function, payload, is_async } => {
                 let kind = if is_async { "Event" } else { "RequestResponse" };
                 let invoked = invoke(connection, &function, kind, payload.into());
-                tokio::time::timeout(INVOKE_TIMEOUT, invoked)
-                    .await
-                    .context("no response")?
+                tokio::time::timeout(INVOKE_TIMEOUT, invoked).await.context("no response")?
             }
             Function::Logs { function, logs } => {
                 let found = get(connection, &path(&function, "/configuration")).await?;
                 let group = text(&found["LoggingConfig"]["LogGroup"]);
-                logs.print(env, connection, shared, json!({ "logGroupName": group }))
-                    .await
+                logs.print(env, connection, shared, json!({ "logGroupName": group })).await
             }
         }
     }
@@ -138,11 +120,7 @@ impl Function {
 
 async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
     let functions = all(connection, FUNCTIONS, "Functions").await?;
-    let mappings = all(
-        connection,
-        "/2015-03-31/event-source-mappings",
-        "EventSourceMappings",
-    );
+    let mappings = all(connection, "/2015-03-31/event-source-mappings", "EventSourceMappings");
     let mut mappings = mappings.await?;
     let mut lines = BTreeMap::new();
     for function in &functions {
@@ -151,17 +129,12 @@ async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()
         lines.insert(name.to_owned(), vec![format!("{name}  {runtime}  {handler}")]);
     }
     for mapping in &mut mappings {
-        let path = format!(
-            "/millrace/event-source-mappings/{}/status",
-            text(&mapping["UUID"])
-        );
+        let path = format!("/millrace/event-source-mappings/{}/status", text(&mapping["UUID"]));
         let status = get(connection, &path).await?;
         let [function, source, state] =
             ["FunctionArn", "EventSourceArn", "State"].map(|key| text(&mapping[key]));
         let name = function.split(':').nth(6).unwrap_or(function);
-        let lines = lines
-            .entry(name.to_owned())
-            .or_insert(vec![format!("{name}  (deleted)")]);
+        let lines = lines.entry(name.to_owned()).or_insert(vec![format!("{name}  (deleted)")]);
         let lag = status["LagMillis"].as_f64().unwrap_or_default() / 1e3;
         let qualifier = function.split(':').nth(7);
         let to = qualifier.map_or(String::new(), |it| format!(" -> {name}:{it}"));
@@ -190,16 +163,10 @@ async fn invoke(
     let request =
         Request::post(path(function, "/invocations")).header("x-amz-invocation-type", kind);
     // A retry could run the function twice.
-    let (head, body) = connection
-        .send_once("lambda", request.body(payload)?)
-        .await?
-        .into_parts();
+    let (head, body) = connection.send_once("lambda", request.body(payload)?).await?.into_parts();
     let body = printable(&String::from_utf8_lossy(&body));
     body.lines().for_each(|line| println!("{line}"));
-    ensure!(
-        !head.headers.contains_key("x-amz-function-error"),
-        "the function failed"
-    );
+    ensure!(!head.headers.contains_key("x-amz-function-error"), "the function failed");
     Ok(())
 }
 
@@ -209,9 +176,7 @@ async fn all(connection: &mut Connection, path: &str, member: &str) -> anyhow::R
     while let Some(uri) = next {
         let page = get(connection, &uri).await?;
         all.extend(items(&page[member]).cloned());
-        next = page["NextMarker"]
-            .as_str()
-            .map(|marker| format!("{path}?Marker={marker}"));
+        next = page["NextMarker"].as_str().map(|marker| format!("{path}?Marker={marker}"));
     }
     Ok(all)
 }
@@ -222,8 +187,5 @@ async fn get(connection: &mut Connection, uri: &str) -> anyhow::Result<Value> {
 }
 
 fn path(function: &str, part: &str) -> String {
-    format!(
-        "{FUNCTIONS}/{}{part}",
-        utf8_percent_encode(function, NON_ALPHANUMERIC)
-    )
+    format!("{FUNCTIONS}/{}{part}", utf8_percent_encode(function, NON_ALPHANUMERIC))
 }

@@ -47,19 +47,11 @@ pub async fn check(env: &Env, flags: &Flags) -> anyhow::Result<()> {
         && let Ok(health) = serde_json::from_slice::<serde_json::Value>(answer.body())
         && health["edition"] == "millrace"
     {
-        anyhow::ensure!(
-            answer.status().is_success(),
-            "dev is not ready: {}",
-            health["message"]
-        );
+        anyhow::ensure!(answer.status().is_success(), "dev is not ready: {}", health["message"]);
         println!("ready");
         return Ok(());
     }
-    let path = if flags.ready {
-        "/health/ready"
-    } else {
-        "/health/live"
-    };
+    let path = if flags.ready { "/health/ready" } else { "/health/live" };
     let answer = get(&flags.admin, path).await?;
     let says = String::from_utf8_lossy(answer.body()).trim().to_owned();
     anyhow::ensure!(answer.status().is_success(), "{} is {says}", flags.admin);

@@ -24,9 +24,7 @@ pub fn print_completions(shell: Shell, mut root: Command) {
 
 fn add_examples(parent: &str, command: Command) -> Command {
     let path = format!("{parent}{} ", command.get_name());
-    command
-        .after_help(section(examples(&path)))
-        .mut_subcommands(|it| add_examples(&path, it))
+    command.after_help(section(examples(&path))).mut_subcommands(|it| add_examples(&path, it))
 }
 
 fn examples(path: &str) -> impl Iterator<Item = &'static str> {
@@ -35,7 +33,5 @@ fn examples(path: &str) -> impl Iterator<Item = &'static str> {
 }
 
 fn section(examples: impl Iterator<Item = &'static str>) -> String {
-    examples.fold("Examples:".to_owned(), |text, example| {
-        text + "\n  millrace " + example
-    })
+    examples.fold("Examples:".to_owned(), |text, example| text + "\n  millrace " + example)
 }

@@ -74,9 +74,7 @@ async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()
     let mut keys = connection.list(KMS, "ListKeys", "Keys", token).await?;
     let mut lines = Vec::new();
     for key in &mut keys {
-        let own = aliases
-            .iter()
-            .filter(|alias| alias["TargetKeyId"] == key["KeyId"]);
+        let own = aliases.iter().filter(|alias| alias["TargetKeyId"] == key["KeyId"]);
         let names: Vec<&str> = own.map(|alias| text(&alias["AliasName"])).collect();
         lines.push(format!("{}  {}", text(&key["KeyArn"]), names.join(" ")));
         key["Aliases"] = names.into();

@@ -32,10 +32,7 @@ pub(crate) const QUEUE: Kind = Kind {
     command: "queue",
     api: client::SQS,
     create: ("CreateQueue", "QueueName"),
-    describe: (
-        "GetQueueAttributes",
-        |id| json!({ "QueueUrl": id, "AttributeNames": ["All"] }),
-    ),
+    describe: ("GetQueueAttributes", |id| json!({ "QueueUrl": id, "AttributeNames": ["All"] })),
     description: &["/Attributes"],
     delete: ("DeleteQueue", |id| json!({ "QueueUrl": id })),
 };
@@ -92,10 +89,7 @@ pub(crate) const SCALING_GROUP: Kind = Kind {
     command: "scaling",
     api: client::AUTOSCALING,
     create: ("CreateAutoScalingGroup", "AutoScalingGroupName"),
-    describe: (
-        "DescribeAutoScalingGroups",
-        |id| json!({ "AutoScalingGroupNames": [id] }),
-    ),
+    describe: ("DescribeAutoScalingGroups", |id| json!({ "AutoScalingGroupNames": [id] })),
     description: &["/AutoScalingGroups/0"],
     delete: (
         "DeleteAutoScalingGroup",
@@ -143,10 +137,7 @@ impl Kind {
         let (operation, input) = self.describe;
         let input = input(self.identify(client, name).await?);
         let output = client.invoke(self.api, operation, &input).await?;
-        let found = self
-            .description
-            .iter()
-            .find_map(|pointer| output.pointer(pointer));
+        let found = self.description.iter().find_map(|pointer| output.pointer(pointer));
         let Kind { noun, command, .. } = self;
         let problem = format!("the {noun} {name} does not exist; see `millrace {command} list`");
         found.cloned().context(Exit::NotFound.because(problem))
@@ -171,9 +162,7 @@ impl Kind {
         defaults: Value,
     ) -> anyhow::Result<()> {
         let (operation, member) = self.create;
-        let output = client
-            .invoke(self.api, operation, &flags.input(member, defaults))
-            .await?;
+        let output = client.invoke(self.api, operation, &flags.input(member, defaults)).await?;
         shared.done(&format!("created the {}", self.noun), &flags.name, output)
     }
 
@@ -219,9 +208,7 @@ impl Create {
 
 fn merge(into: &mut Value, from: &Value) {
     match from.as_object().filter(|_| into.is_object()) {
-        Some(members) => members
-            .iter()
-            .for_each(|(name, value)| merge(&mut into[name], value)),
+        Some(members) => members.iter().for_each(|(name, value)| merge(&mut into[name], value)),
         None => *into = from.clone(),
     }
 }

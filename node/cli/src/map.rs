@@ -38,10 +38,7 @@ pub(crate) async fn run(env: &Env, shared: &Shared) -> anyhow::Result<()> {
     let has_trouble = !trouble.is_empty();
     lines.extend(has_trouble.then(String::new).into_iter().chain(trouble));
     shared.print(&json!(all), lines);
-    anyhow::ensure!(
-        !has_trouble,
-        Exit::Trouble.because("some resources need attention")
-    );
+    anyhow::ensure!(!has_trouble, Exit::Trouble.because("some resources need attention"));
     Ok(())
 }
 
@@ -51,8 +48,7 @@ pub(crate) async fn overview(
     kinds: Option<Vec<Kind>>,
 ) -> anyhow::Result<Overview> {
     let mut all: Overview = client.admin("GetOverview", &OverviewInput { kinds }).await?;
-    all.resources
-        .sort_by(|a, b| (a.kind, &a.name).cmp(&(b.kind, &b.name)));
+    all.resources.sort_by(|a, b| (a.kind, &a.name).cmp(&(b.kind, &b.name)));
     if all.truncated {
         eprintln!("the list is incomplete: the region has more resources than one response holds");
     } else if all.resources.is_empty() {
@@ -65,11 +61,7 @@ pub(crate) async fn overview(
 
 /// A verdict with its advice and its command.
 pub(crate) fn explain(subject: &str, verdict: &Verdict) -> Vec<String> {
-    let mut lines = vec![format!(
-        "{subject} ({}): {}",
-        word(verdict.severity),
-        verdict.summary
-    )];
+    let mut lines = vec![format!("{subject} ({}): {}", word(verdict.severity), verdict.summary)];
     lines.extend(verdict.advice.iter().map(|advice| format!("  {advice}")));
     lines.extend(verdict.command.iter().map(|command| format!("  $ {command}")));
     lines
@@ -82,12 +74,8 @@ fn details(resource: &Resource, now_ms: u64) -> String {
         count(resource.visible, "visible"),
         count(resource.in_flight.filter(|count| *count > 0), "in flight"),
         count(resource.delayed.filter(|count| *count > 0), "delayed"),
-        resource
-            .oldest_time
-            .map(|time| format!("oldest {}", age(now_ms, Some(time)))),
-        resource
-            .stored_bytes
-            .map(|bytes| indicatif::DecimalBytes(bytes).to_string()),
+        resource.oldest_time.map(|time| format!("oldest {}", age(now_ms, Some(time)))),
+        resource.stored_bytes.map(|bytes| indicatif::DecimalBytes(bytes).to_string()),
         resource.detail.clone(),
     ];
     Vec::from_iter(parts.into_iter().flatten()).join(", ")

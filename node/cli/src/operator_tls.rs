@@ -23,10 +23,7 @@ impl OperatorTls {
     /// # Errors
     /// If a directory is given and its certificate is unusable.
     pub(crate) fn bring(&self, env: &Env) -> anyhow::Result<Env> {
-        let directory = self
-            .tls_dir
-            .as_ref()
-            .filter(|directory| !directory.as_os_str().is_empty());
+        let directory = self.tls_dir.as_ref().filter(|directory| !directory.as_os_str().is_empty());
         let Some(directory) = directory else {
             return Ok(env.clone());
         };
@@ -34,9 +31,6 @@ impl OperatorTls {
             .with_context(|| {
                 format!("the certificate in {} cannot be used", directory.display())
             })?;
-        Ok(Env {
-            net: Arc::new(net),
-            ..env.clone()
-        })
+        Ok(Env { net: Arc::new(net), ..env.clone() })
     }
 }

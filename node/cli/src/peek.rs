@@ -77,13 +77,7 @@ pub(crate) struct Scan {
 
 impl Scan {
     pub(crate) fn new(peek: Peek, limit: u64) -> Scan {
-        Scan {
-            peek,
-            left: limit,
-            scanned: 0,
-            at_end: false,
-            progress: Progress::delayed(),
-        }
+        Scan { peek, left: limit, scanned: 0, at_end: false, progress: Progress::delayed() }
     }
 
     pub(crate) fn is_done(&self) -> bool {
@@ -118,9 +112,7 @@ impl Viewer {
         shared: &Shared,
         peek: Peek,
     ) -> anyhow::Result<()> {
-        let limit = peek
-            .limit
-            .unwrap_or(if self.follow { u64::MAX } else { LIMIT_DEFAULT });
+        let limit = peek.limit.unwrap_or(if self.follow { u64::MAX } else { LIMIT_DEFAULT });
         let (mut scan, mut all, mut listing) = (Scan::new(peek, limit), Vec::new(), None);
         while !scan.is_done() || (self.follow && scan.left > 0) {
             if scan.at_end {
@@ -156,9 +148,7 @@ const COLUMNS: [Column; 10] = [
     ("GROUP", |it| it.group.clone()),
     ("STATE", |it| it.state.map(print::word)),
     ("RECEIVES", |it| Some(it.receive_count?.to_string())),
-    ("SOURCE", |it| {
-        Some(print::name(&it.dead_letter.as_ref()?.source_arn).to_owned())
-    }),
+    ("SOURCE", |it| Some(print::name(&it.dead_letter.as_ref()?.source_arn).to_owned())),
     ("DIED", |it| it.dead_letter.as_ref()?.time.map(print::time)),
     ("CAUSE", |it| Some(it.dead_letter.as_ref()?.cause.clone())),
     ("BODY", |it| Some(preview(it))),

@@ -36,9 +36,7 @@ pub fn write(text: &str) {
 
 /// Escapes and prints lines.
 pub(crate) fn lines(lines: impl IntoIterator<Item = String>) {
-    lines
-        .into_iter()
-        .for_each(|line| println!("{}", escape(line.trim_end())));
+    lines.into_iter().for_each(|line| println!("{}", escape(line.trim_end())));
 }
 
 /// Writes lines to standard error, if it is still open.
@@ -133,20 +131,13 @@ pub(crate) fn section<const N: usize>(
     rows: impl IntoIterator<Item = [String; N]>,
 ) -> Vec<String> {
     let lines = table(header, rows);
-    lines
-        .first()
-        .map(|_| String::new())
-        .into_iter()
-        .chain(lines)
-        .collect()
+    lines.first().map(|_| String::new()).into_iter().chain(lines).collect()
 }
 
 /// A line for each value in a document, such as `KeySchema.1.KeyType: HASH`.
 pub(crate) fn fields(document: &Value) -> Vec<String> {
     let line = |(name, value): (String, String)| {
-        let is_time = ["Timestamp", "Time", "Date"]
-            .iter()
-            .any(|end| name.ends_with(end));
+        let is_time = ["Timestamp", "Time", "Date"].iter().any(|end| name.ends_with(end));
         match value.parse::<f64>() {
             Ok(seconds) if is_time => format!("{name}: {}", time((seconds * 1e3) as u64)),
             _ => format!("{name}: {value}"),
@@ -162,10 +153,9 @@ pub(crate) fn flatten(path: &str, value: &Value, item: &str) -> Vec<(String, Str
     match value {
         Value::Null => Vec::new(),
         Value::Object(members) => members.iter().flat_map(|(name, it)| under(name, it)).collect(),
-        Value::Array(list) => (1..)
-            .zip(list)
-            .flat_map(|(n, it)| under(&format!("{item}{n}"), it))
-            .collect(),
+        Value::Array(list) => {
+            (1..).zip(list).flat_map(|(n, it)| under(&format!("{item}{n}"), it)).collect()
+        }
         Value::String(text) => vec![(path.to_owned(), text.clone())],
         other => vec![(path.to_owned(), other.to_string())],
     }

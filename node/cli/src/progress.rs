@@ -22,10 +22,7 @@ pub(crate) struct Progress {
 impl Progress {
     /// Prints no line for work that ends soon.
     pub(crate) fn delayed() -> Progress {
-        Progress {
-            printed: Some((Instant::now(), String::new())),
-            ..Progress::default()
-        }
+        Progress { printed: Some((Instant::now(), String::new())), ..Progress::default() }
     }
 
     /// Reports that `left` items of `what` remain.

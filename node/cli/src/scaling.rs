@@ -47,12 +47,7 @@ impl Scaling {
             }
             Scaling::Show { group: None } => all(connection).await?,
             Scaling::List => return list(connection, shared).await,
-            Scaling::Create {
-                create,
-                template,
-                min,
-                max,
-            } => {
+            Scaling::Create { create, template, min, max } => {
                 let template = json!({ "LaunchTemplateName": template });
                 let input = json!({ "LaunchTemplate": template, "MinSize": min, "MaxSize": max });
                 return SCALING_GROUP.create(connection, shared, create, input).await;
@@ -88,10 +83,7 @@ async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()
             format!("{} to {}", group["MinSize"], group["MaxSize"]),
         ]
     });
-    shared.print(
-        &json!(groups),
-        table(["NAME", "WORKERS", "DESIRED", "RANGE"], rows),
-    );
+    shared.print(&json!(groups), table(["NAME", "WORKERS", "DESIRED", "RANGE"], rows));
     Ok(())
 }
 
@@ -102,31 +94,18 @@ async fn describe(
     only: Option<(&str, &str)>,
 ) -> anyhow::Result<Value> {
     let members = Vec::from_iter(only.into_iter().chain([("MaxRecords", "100")]));
-    connection
-        .query("autoscaling", "2011-01-01", operation, &members)
-        .await
+    connection.query("autoscaling", "2011-01-01", operation, &members).await
 }
 
 fn summary(group: &Value) -> Vec<String> {
     let (desired, min, max) = (&group["DesiredCapacity"], &group["MinSize"], &group["MaxSize"]);
     let mut lines = vec![
-        format!(
-            "Group:      {}  {}",
-            text(&group["AutoScalingGroupName"]),
-            text(&group["Status"])
-        ),
-        format!(
-            "Template:   {}",
-            text(&group["LaunchTemplate"]["LaunchTemplateName"])
-        ),
+        format!("Group:      {}  {}", text(&group["AutoScalingGroupName"]), text(&group["Status"])),
+        format!("Template:   {}", text(&group["LaunchTemplate"]["LaunchTemplateName"])),
         format!("Desired:    {desired} (from {min} to {max})"),
     ];
     for (label, list, members) in [
-        (
-            "Suspended:",
-            "SuspendedProcesses",
-            ["ProcessName", "SuspensionReason"],
-        ),
+        ("Suspended:", "SuspendedProcesses", ["ProcessName", "SuspensionReason"]),
         ("Policy:", "ScalingPolicies", ["PolicyName", "PolicyType"]),
         ("Worker:", "Instances", ["InstanceId", "LifecycleState"]),
     ] {

@@ -37,9 +37,7 @@ async fn smoke(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     let mut client = Client(flags.target.connect(env).await?);
     let name = format!("millrace-smoke-{:016x}", env.random.next_u64());
     let queue = client.call("CreateQueue", json!({ "QueueName": name })).await?;
-    let queue = queue["QueueUrl"]
-        .as_str()
-        .context("CreateQueue returned no QueueUrl")?;
+    let queue = queue["QueueUrl"].as_str().context("CreateQueue returned no QueueUrl")?;
     let outcome = send_and_receive(&mut client, queue, &name).await;
     // Delete the queue even if the message was lost. That failure takes precedence over this one.
     let deleted = client.call("DeleteQueue", json!({ "QueueUrl": queue })).await;

@@ -10,9 +10,7 @@ fn pass_in_mode(mode: &str, script: &str) {
     let [keys, log] = ["root", "audit.jsonl"].map(|name| directory.path().join(name));
     std::fs::write(&keys, format!("{}:{}\n", root::ACCESS_KEY_ID, root::SECRET)).unwrap();
     let mut script = venv::script(script);
-    root::sign_in(&mut script)
-        .env("ROOT_FILE", &keys)
-        .env("AUDIT_LOG", &log);
+    root::sign_in(&mut script).env("ROOT_FILE", &keys).env("AUDIT_LOG", &log);
     let flags = [
         ["--auth", mode],
         ["--root-credentials-file", keys.to_str().unwrap()],

@@ -10,11 +10,8 @@ use crate::tools::venv;
 fn drills_and_every_command() {
     Load::Busy.reserve();
     let (ports, directory) = (Ports::reserve().unwrap(), tempfile::tempdir().unwrap());
-    std::fs::write(
-        directory.path().join("root"),
-        [root::ACCESS_KEY_ID, root::SECRET].join(":"),
-    )
-    .unwrap();
+    std::fs::write(directory.path().join("root"), [root::ACCESS_KEY_ID, root::SECRET].join(":"))
+        .unwrap();
     let flags = [
         "--auth=enforce",
         "--root-credentials-file=root",
@@ -35,10 +32,7 @@ fn drills_and_every_command() {
 
 #[test]
 fn every_help_has_examples_that_parse() {
-    check_examples(
-        &node_cli::help::with_examples(Cli::command()),
-        &mut Cli::command(),
-    );
+    check_examples(&node_cli::help::with_examples(Cli::command()), &mut Cli::command());
 }
 
 fn check_examples(command: &Command, parser: &mut Command) {
@@ -49,21 +43,16 @@ fn check_examples(command: &Command, parser: &mut Command) {
     for example in examples {
         // Every second part is in quotes.
         let quote = example.chars().find(|c| ['\'', '"'].contains(c));
-        let words = example
-            .split(quote.unwrap_or('"'))
-            .enumerate()
-            .flat_map(|(index, part)| match index % 2 {
+        let words = example.split(quote.unwrap_or('"')).enumerate().flat_map(|(index, part)| {
+            match index % 2 {
                 0 => part.split_whitespace().collect(),
                 _ => vec![part],
-            });
-        let words = ["millrace"]
-            .into_iter()
-            .chain(words.take_while(|word| *word != ">"));
+            }
+        });
+        let words = ["millrace"].into_iter().chain(words.take_while(|word| *word != ">"));
         if let Err(error) = parser.try_get_matches_from_mut(words) {
             panic!("{example}: {error}");
         }
     }
-    command
-        .get_subcommands()
-        .for_each(|it| check_examples(it, parser));
+    command.get_subcommands().for_each(|it| check_examples(it, parser));
 }

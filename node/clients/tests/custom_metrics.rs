@@ -11,16 +11,9 @@ use crate::tools::{run_script, venv};
 fn metrics_are_stored_and_listed_within_limits() {
     Load::Busy.reserve();
     let mut script = venv::script("custom_metrics.py");
-    let flags = [
-        "--cloudwatch-custom-series-max=1000",
-        "--cloudwatch-history-bytes-max=4000000",
-    ];
+    let flags = ["--cloudwatch-custom-series-max=1000", "--cloudwatch-history-bytes-max=4000000"];
     let cluster = Cluster::start_on_disks(1, 256 << 20, &flags);
-    script.args([
-        "storage".to_owned(),
-        cluster.admin(0).to_string(),
-        cluster.disk(0),
-    ]);
+    script.args(["storage".to_owned(), cluster.admin(0).to_string(), cluster.disk(0)]);
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 }
 
@@ -35,21 +28,10 @@ fn each_put_counts_once_while_nodes_are_killed() {
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let balancer = runtime.block_on(Balancer::start(cluster.spare_address(), cluster.addresses()));
     script.arg("failover").arg(balancer.endpoint());
-    let mut child = script
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .spawn()
-        .unwrap();
+    let mut child = script.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
     let mut answers = child.stdin.take().unwrap();
-    for line in BufReader::new(child.stdout.take().unwrap())
-        .lines()
-        .map(Result::unwrap)
-    {
-        let nodes: Vec<usize> = line
-            .split(' ')
-            .skip(1)
-            .map(|node| node.parse().unwrap())
-            .collect();
+    for line in BufReader::new(child.stdout.take().unwrap()).lines().map(Result::unwrap) {
+        let nodes: Vec<usize> = line.split(' ').skip(1).map(|node| node.parse().unwrap()).collect();
         match line.starts_with("kill") {
             true => nodes.into_iter().for_each(|node| cluster.kill(node)),
             false => cluster.restart(&nodes),

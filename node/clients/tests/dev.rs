@@ -17,9 +17,7 @@ fn paste(lines: &[&str], path: &Path) -> Output {
     }
     let shell = shell.env("PATH", format!("{}:{usual}", path.display()));
     // Neither a profile of this machine nor its role in a cloud counts.
-    let shell = shell
-        .env("HOME", "/nonexistent")
-        .env("AWS_EC2_METADATA_DISABLED", "true");
+    let shell = shell.env("HOME", "/nonexistent").env("AWS_EC2_METADATA_DISABLED", "true");
     shell.output().unwrap()
 }
 
@@ -39,10 +37,7 @@ fn the_printed_commands_work() {
     assert!(text.contains(r#""Body": "first message""#), "{text}");
 
     // The SDKs get the variables alone.
-    let exports = commands
-        .iter()
-        .copied()
-        .filter(|line| line.starts_with("export "));
+    let exports = commands.iter().copied().filter(|line| line.starts_with("export "));
     let exports: Vec<&str> = exports.collect();
     for (program, says) in first_call::programs() {
         let mut words = vec![program.get_program()];
@@ -50,11 +45,7 @@ fn the_printed_commands_work() {
         let words = words.iter().map(|word| format!("'{}'", word.display()));
         let variables = program.get_envs();
         let variables = variables.map(|(name, value)| {
-            format!(
-                "export {}='{}'",
-                name.display(),
-                value.unwrap_or_default().display()
-            )
+            format!("export {}='{}'", name.display(), value.unwrap_or_default().display())
         });
         let run = words.collect::<Vec<_>>().join(" ");
         let variables: Vec<String> = variables.collect();
@@ -63,11 +54,7 @@ fn the_printed_commands_work() {
         lines.push(&run);
         let out = paste(&lines, &programs);
         let errors = String::from_utf8_lossy(&out.stderr);
-        assert_eq!(
-            String::from_utf8_lossy(&out.stdout).trim(),
-            says,
-            "{run}: {errors}"
-        );
+        assert_eq!(String::from_utf8_lossy(&out.stdout).trim(), says, "{run}: {errors}");
     }
     dev.stop();
 }

@@ -6,11 +6,7 @@ use crate::tools::venv;
 
 fn pass(script: &str, argument: &str) {
     let mut script = venv::script(script);
-    let out = script
-        .arg(millrace_command().get_program())
-        .arg(argument)
-        .output()
-        .unwrap();
+    let out = script.arg(millrace_command().get_program()).arg(argument).output().unwrap();
     println!("{}", String::from_utf8_lossy(&out.stdout));
     assert!(out.status.success(), "{}", String::from_utf8_lossy(&out.stderr));
 }

@@ -20,11 +20,7 @@ fn writes_raise_their_events_also_while_nodes_are_killed() {
     run_script(checks, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 
     root::sign_in(&mut uploads).args(cluster.endpoints());
-    let mut uploads = uploads
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .spawn()
-        .unwrap();
+    let mut uploads = uploads.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
     let mut node = 0;
     for line in BufReader::new(uploads.stdout.take().unwrap()).lines() {
         let line = line.unwrap();

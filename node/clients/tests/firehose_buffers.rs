@@ -32,10 +32,7 @@ fn each_record_is_in_one_object_while_servers_are_killed(store: &mut Seaweed) {
     cluster.await_level(0);
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let balancer = runtime.block_on(Balancer::start(cluster.spare_address(), cluster.addresses()));
-    script
-        .arg(balancer.endpoint())
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped());
+    script.arg(balancer.endpoint()).stdin(Stdio::piped()).stdout(Stdio::piped());
     let mut child = script.spawn().unwrap();
     let mut answers = child.stdin.take().unwrap();
     for victim in BufReader::new(child.stdout.take().unwrap()).lines() {
@@ -53,22 +50,13 @@ fn each_record_is_in_one_object_while_servers_are_killed(store: &mut Seaweed) {
 }
 
 fn records_wait_for_their_bucket_role_and_key_until_they_expire(store: &Seaweed) {
-    let growth = [
-        "--private-endpoints",
-        "--grow-after-seconds",
-        "1",
-        "--grow-at-percent",
-        "1",
-    ];
+    let growth = ["--private-endpoints", "--grow-after-seconds", "1", "--grow-at-percent", "1"];
     let retention = ["--firehose-retention-seconds", "1"];
     for (part, flags) in [("waiting", &growth[..]), ("expiry", &retention)] {
         let cluster = Cluster::start_enforcing(1, &[&store.flags()[..], flags].concat());
         let mut script = venv::script("firehose_buffers.py");
         root::sign_in(&mut script);
-        script
-            .arg(part)
-            .arg(cluster.admin(0).to_string())
-            .arg(cluster.directory());
+        script.arg(part).arg(cluster.admin(0).to_string()).arg(cluster.directory());
         run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
     }
 }

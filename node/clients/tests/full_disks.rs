@@ -141,9 +141,7 @@ async fn when_all_disks_are_full_consumers_make_room_and_nothing_is_lost() {
     .unwrap();
 
     // What makes no room, but must go on, goes on.
-    let call = client
-        .create_queue()
-        .queue_name("consumers-make-it-when-they-start");
+    let call = client.create_queue().queue_name("consumers-make-it-when-they-start");
     let other = call.send().await.unwrap().queue_url.unwrap();
     let held = receive(&client, &url).await;
     for message in &held {
@@ -170,12 +168,7 @@ async fn when_all_disks_are_full_consumers_make_room_and_nothing_is_lost() {
         }
     }
     for node in 0..3 {
-        assert!(
-            cluster.runs(node),
-            "node {} has ended: {}",
-            node + 1,
-            cluster.log(node)
-        );
+        assert!(cluster.runs(node), "node {} has ended: {}", node + 1, cluster.log(node));
     }
 }
 
@@ -187,21 +180,12 @@ fn passes_on_small_disks(script: &str, flags: &[&str]) {
     let flags = [&["--unlimited-shards"], flags].concat();
     let mut cluster = Cluster::start_on_disks(3, DISK_BYTES, &flags);
     for node in 0..3 {
-        script.args([
-            cluster.endpoint(node),
-            cluster.admin(node).to_string(),
-            cluster.disk(node),
-        ]);
+        script.args([cluster.endpoint(node), cluster.admin(node).to_string(), cluster.disk(node)]);
     }
     let out = script.output().unwrap();
     println!("{}", String::from_utf8_lossy(&out.stdout));
     for node in 0..3 {
-        assert!(
-            cluster.runs(node),
-            "node {} has ended: {}",
-            node + 1,
-            cluster.log(node)
-        );
+        assert!(cluster.runs(node), "node {} has ended: {}", node + 1, cluster.log(node));
     }
     assert!(out.status.success(), "{}", String::from_utf8_lossy(&out.stderr));
 }
@@ -218,10 +202,6 @@ fn a_majority_with_room_goes_on_and_the_largest_queue_is_throttled_first() {
 
 #[test]
 fn cameras_are_throttled_at_their_share_and_queues_are_not() {
-    let flags = [
-        "--video-disk-bytes=4194304",
-        "--disk-low-percent=70",
-        "--park-after-seconds=2",
-    ];
+    let flags = ["--video-disk-bytes=4194304", "--disk-low-percent=70", "--park-after-seconds=2"];
     passes_on_small_disks("disks_filled_by_cameras.py", &flags);
 }

@@ -11,10 +11,7 @@ fn boto3_and_the_command() {
     Load::Busy.reserve();
     let store = Seaweed::start();
     let quotas = ["--quota-functions=3", "--quota-function-code-bytes=4000000"];
-    pass_enforcing(
-        &[&store.flags()[..], &quotas].concat(),
-        [script("function_control.py")],
-    );
+    pass_enforcing(&[&store.flags()[..], &quotas].concat(), [script("function_control.py")]);
 }
 
 #[test]

@@ -19,11 +19,7 @@ fn invocations_reach_runners_and_urls_through_any_node() {
     let mut cluster =
         Cluster::start_enforcing(3, &["--lambda-endpoint", &urls, "--service-metrics=true"]);
     script.arg(address).args(cluster.endpoints());
-    let mut child = script
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .spawn()
-        .unwrap();
+    let mut child = script.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
     for line in BufReader::new(child.stdout.take().unwrap()).lines() {
         match line.unwrap().split_once(' ').unwrap() {
             ("kill", node) => cluster.kill(node.parse().unwrap()),

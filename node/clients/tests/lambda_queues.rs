@@ -21,9 +21,7 @@ fn pass_checks(flags: &[&str], choice: &str) {
     let mut checks = script("lambda_queues.py");
     root::sign_in(&mut checks);
     let cluster = Cluster::start_enforcing(1, flags);
-    checks
-        .args([choice, "apart"])
-        .env("ADMIN", cluster.admin(0).to_string());
+    checks.args([choice, "apart"]).env("ADMIN", cluster.admin(0).to_string());
     run_script(checks, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 }
 

@@ -47,18 +47,9 @@ fn sts() {
         path.display().to_string()
     });
     let mut script = venv::script("sts_conformance.py");
-    script
-        .env("OIDC_ISSUER", &issuer)
-        .env("OIDC_DIRECTORY", directory.path());
+    script.env("OIDC_ISSUER", &issuer).env("OIDC_DIRECTORY", directory.path());
     pass_enforcing(
-        &[
-            "--oidc-issuer",
-            &issuer,
-            "--oidc-ca-file",
-            &ca,
-            "--oidc-token-file",
-            &token,
-        ],
+        &["--oidc-issuer", &issuer, "--oidc-ca-file", &ca, "--oidc-token-file", &token],
         [script],
     );
 }
@@ -78,10 +69,7 @@ fn sns_gateways() {
     let url = |port: &str| format!("http://127.0.0.1:{port}");
     let scripts = ["sns_gateways.py", "sns_errors_conformance.py"].map(|name| {
         let mut script = venv::script(name);
-        script
-            .env("HTTP_PORT", &http)
-            .env("APNS_PORT", &apns)
-            .env("SMTP_PORT", &smtp);
+        script.env("HTTP_PORT", &http).env("APNS_PORT", &apns).env("SMTP_PORT", &smtp);
         script
     });
     let flags = [

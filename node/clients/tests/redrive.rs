@@ -19,16 +19,9 @@ fn selected_messages_move_once_even_if_their_leader_dies() {
     ];
     let mut cluster = Cluster::start_enforcing(3, &flags);
     root::sign_in(&mut script).args(cluster.endpoints());
-    let mut child = script
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .spawn()
-        .unwrap();
+    let mut child = script.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
     let mut leader = None;
-    for line in BufReader::new(child.stdout.take().unwrap())
-        .lines()
-        .map(Result::unwrap)
-    {
+    for line in BufReader::new(child.stdout.take().unwrap()).lines().map(Result::unwrap) {
         println!("{line}");
         match line.split_once(' ') {
             Some(("find", queue)) => leader = Some(cluster.leader_of(queue)),

@@ -35,19 +35,10 @@ fn on_the_directory_of_dev() {
 fn on_a_store_that_misbehaves() {
     let (ports, keys) = (Ports::reserve().unwrap(), tempfile::NamedTempFile::new().unwrap());
     std::fs::write(&keys, "store-key:store-secret").unwrap();
-    let (endpoint, file) = (
-        format!("http://{}", ports.address(0)),
-        keys.path().to_str().unwrap(),
-    );
+    let (endpoint, file) = (format!("http://{}", ports.address(0)), keys.path().to_str().unwrap());
     let cluster = Cluster::start_with(
         1,
-        &[
-            "--s3-endpoint",
-            &endpoint,
-            "--s3-credentials-file",
-            file,
-            "--quota-buckets=1",
-        ],
+        &["--s3-endpoint", &endpoint, "--s3-credentials-file", file, "--quota-buckets=1"],
     );
     let mut script = venv::script("s3_faults.py");
     script.env("STORE_PORT", ports.address(0).port().to_string());

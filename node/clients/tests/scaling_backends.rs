@@ -11,9 +11,7 @@ fn back_ends_follow_their_groups() {
     let hook = |name| format!("{name}=webhook:http://user:secret@{address}/{name}");
     let processes =
         ["shared", "killed", "crashing", "broken"].map(|name| format!("{name}=processes"));
-    let templates = [&["good", "faulty", "hung"].map(hook)[..], &processes]
-        .concat()
-        .join(",");
+    let templates = [&["good", "faulty", "hung"].map(hook)[..], &processes].concat().join(",");
     let flags = ["--scaling-template", &templates, "--service-metrics", "true"];
     let cluster = Cluster::start_enforcing(1, &flags);
     root::sign_in(&mut script)

@@ -20,11 +20,7 @@ fn more_than_the_disks_hold_is_replayed_in_order() {
     for node in 0..3 {
         script.args([cluster.endpoint(node), cluster.admin(node).to_string()]);
     }
-    let mut child = script
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .spawn()
-        .unwrap();
+    let mut child = script.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
     let mut answers = child.stdin.take().unwrap();
     for line in BufReader::new(child.stdout.take().unwrap()).lines() {
         match &Vec::from_iter(line.unwrap().split('\t'))[..] {

@@ -20,11 +20,7 @@ fn persisted_fragments_are_read_once_after_kills() {
 /// Runs a client that must succeed, and stops or starts the nodes that it names.
 pub(crate) fn serve(mut client: Command, cluster: &mut Cluster) {
     root::sign_in(&mut client).args(cluster.endpoints());
-    let mut client = client
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .spawn()
-        .unwrap();
+    let mut client = client.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
     for line in BufReader::new(client.stdout.take().unwrap()).lines() {
         let line = line.unwrap();
         println!("{line}");

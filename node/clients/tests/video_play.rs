@@ -10,11 +10,7 @@ fn ffmpeg_and_chromium_play_through_a_failover() {
     let [checks, mut players] = ["video_play.py", "video_players.py"].map(venv::script);
     let browser = npm::script("players.js");
     players.arg(browser.get_program()).args(browser.get_args());
-    players.envs(
-        browser
-            .get_envs()
-            .filter_map(|(name, value)| Some((name, value?))),
-    );
+    players.envs(browser.get_envs().filter_map(|(name, value)| Some((name, value?))));
     Load::Busy.reserve();
     let mut cluster = Cluster::start_enforcing(3, &[]);
     serve(checks, &mut cluster);

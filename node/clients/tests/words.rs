@@ -32,10 +32,7 @@ async fn survive(queue: &str, lines: usize) {
     let mut cluster = Cluster::start(3);
     let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
     command.args([balancer.endpoint(), "--queue", queue, "--lines", &lines]);
-    let mut child = command
-        .stdout(Stdio::piped())
-        .spawn()
-        .expect("the installed Python runs");
+    let mut child = command.stdout(Stdio::piped()).spawn().expect("the installed Python runs");
     let output = BufReader::new(child.stdout.take().expect("its output is a pipe"));
 
     // Reading blocks, the balancer must go on meanwhile.
@@ -58,9 +55,5 @@ async fn survive(queue: &str, lines: usize) {
     });
     assert!(status.success(), "words.py ended with {status}");
     deaths.sort();
-    assert_eq!(
-        deaths,
-        ["half received", "half sent"],
-        "the leader was to die twice"
-    );
+    assert_eq!(deaths, ["half received", "half sent"], "the leader was to die twice");
 }

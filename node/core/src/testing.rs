@@ -50,36 +50,23 @@ impl Clock for Hand {
 /// Starts a node with no groups.
 pub fn start(dir: &Path) -> (Arc<Hand>, Arc<Groups>) {
     let clock = Arc::new(Hand(AtomicU64::new(1_000)));
-    let env = Env {
-        clock: clock.clone(),
-        ..Env::real().unwrap()
-    };
+    let env = Env { clock: clock.clone(), ..Env::real().unwrap() };
     let peers = Peers::new(env.clone(), ME);
     peers.set_cluster("test");
     let options = GroupsOptions {
-        timing: Timing {
-            heartbeat_ms: 100,
-            election_min_ms: 200,
-            election_max_ms: 400,
-        },
+        timing: Timing { heartbeat_ms: 100, election_min_ms: 200, election_max_ms: 400 },
         checkpoint_bytes: 1 << 20,
         wal: WalOptions::default(),
         blobs: BlobOptions::default(),
         snapshots: SnapshotOptions::default(),
     };
     let store = || Ok(Arc::new(MemoryStore::default()) as _);
-    (
-        clock,
-        Groups::start(env.clone(), dir, store, peers, options).unwrap(),
-    )
+    (clock, Groups::start(env.clone(), dir, store, peers, options).unwrap())
 }
 
 /// Opens a queue's only partition, led here, at the latest feature level.
 pub async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
-    let initial = InitialMembers {
-        members: BTreeSet::from([ME]),
-        first: true,
-    };
+    let initial = InitialMembers { members: BTreeSet::from([ME]), first: true };
     let origin = Origin::Bootstrap(initial);
     let opened = groups.open(GroupId(id), MachineKind::Queue, &[ME], None, origin);
     let group = opened.await.unwrap();
@@ -95,21 +82,14 @@ pub async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
     tokio::time::timeout(TIMEOUT, leads).await.unwrap();
     let to = raft::feature_level::Level::LATEST.0;
     propose(&group, QueueOp::SetLevel(SetLevel { to })).await;
-    let configure = Configure {
-        version: 1,
-        retention_ms: RETENTION_MS,
-        ..Configure::default()
-    };
+    let configure = Configure { version: 1, retention_ms: RETENTION_MS, ..Configure::default() };
     propose(&group, QueueOp::Configure(configure)).await;
     group
 }
 
 /// Executes a command.
 pub async fn propose(group: &Group, op: QueueOp) -> QueueAnswer {
-    let command = QueueCommand {
-        invocation: Bytes::new(),
-        op: Some(op),
-    };
+    let command = QueueCommand { invocation: Bytes::new(), op: Some(op) };
     let reply = group.propose(command.encode_to_vec().into()).await.unwrap();
     let reply = reply.into_message::<QueueReply>().unwrap();
     reply.answer.unwrap()
@@ -117,11 +97,8 @@ pub async fn propose(group: &Group, op: QueueOp) -> QueueAnswer {
 
 /// Sends messages of a message group.
 pub async fn send(group: &Group, messages: usize, message_group: &str) {
-    let entry = SendEntry {
-        body: "m".into(),
-        group: message_group.to_owned(),
-        ..SendEntry::default()
-    };
+    let entry =
+        SendEntry { body: "m".into(), group: message_group.to_owned(), ..SendEntry::default() };
     let entries = vec![entry; messages];
     propose(group, QueueOp::Send(Send { entries })).await;
 }

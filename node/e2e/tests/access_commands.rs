@@ -13,10 +13,7 @@ const TOPIC: &str = "arn:aws:sns:us-east-1:000000000000:news";
 #[test]
 fn commands_work_in_enforce_mode() {
     let cluster = Cluster::start_enforcing(1, &[]);
-    let admin = Shell {
-        cluster: &cluster,
-        keys: None,
-    };
+    let admin = Shell { cluster: &cluster, keys: None };
     assert_eq!(admin.ok("whoami"), "arn:aws:iam::000000000000:root");
     accounts_are_created_and_reset(&admin);
     explanations_name_the_statement(&admin);
@@ -61,10 +58,7 @@ fn explanations_name_the_statement(admin: &Shell<'_>) {
         |words: &str| admin.ok(&format!("policy explain --principal user/ada {words} {QUEUE}"));
     let allowed = explain("sqs:SendMessage");
     assert_says(&allowed, "Allowed: ");
-    assert_says(
-        &allowed,
-        "statement 2 (Orders) of the user policy user_ada_rights",
-    );
+    assert_says(&allowed, "statement 2 (Orders) of the user policy user_ada_rights");
     assert_says(&allowed, "aws:SourceIp was treated as absent");
     let denied = explain("sqs:SendMessage --context aws:SourceIp=10.9.1.1");
     assert_says(&denied, "Denied: ");
@@ -98,10 +92,7 @@ fn the_benchmark_uses_a_key(shell: &Shell<'_>) {
     assert_says(&shell.ok("key list"), &format!("{key}  alias/bench"));
     let bench = "bench receive --messages 10 --connections 2 --seconds 120 --kms-key";
     assert_eq!(shell.json(&format!("{bench} alias/bench"))["messages"], 10);
-    assert_says(
-        &shell.run(&format!("{bench} alias/absent")).unwrap_err(),
-        "alias/absent",
-    );
+    assert_says(&shell.run(&format!("{bench} alias/absent")).unwrap_err(), "alias/absent");
 }
 
 #[track_caller]
@@ -117,10 +108,7 @@ struct Shell<'a> {
 
 impl Shell<'_> {
     fn with(&self, keys: Keys) -> Self {
-        Self {
-            cluster: self.cluster,
-            keys: Some(keys),
-        }
+        Self { cluster: self.cluster, keys: Some(keys) }
     }
 
     fn command(&self, words: &str) -> std::process::Command {

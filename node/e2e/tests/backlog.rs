@@ -48,14 +48,8 @@ fn restart(cluster: &mut Cluster, url: &Value, messages: u64) {
     cluster.restart(&all);
     let ready = began.elapsed();
     let receive = json!({"QueueUrl": url, "VisibilityTimeout": 0, "WaitTimeSeconds": 20});
-    assert_eq!(
-        call(cluster, "ReceiveMessage", &receive)["Messages"][0]["Body"],
-        body(0)
-    );
-    println!(
-        "ready after {ready:.2?}, first receive {:.2?} later",
-        began.elapsed() - ready
-    );
+    assert_eq!(call(cluster, "ReceiveMessage", &receive)["Messages"][0]["Body"], body(0));
+    println!("ready after {ready:.2?}, first receive {:.2?} later", began.elapsed() - ready);
     let name = "ApproximateNumberOfMessages";
     let counted = poll::until(LIMIT, "all messages to be counted", || {
         let input = json!({"QueueUrl": url, "AttributeNames": [name]});
@@ -70,11 +64,7 @@ fn restart(cluster: &mut Cluster, url: &Value, messages: u64) {
 fn report(cluster: &Cluster, when: &str) -> u64 {
     let resident = largest(cluster, "process_resident_memory_bytes");
     let replies = largest(cluster, "millrace_calls_remembered_bytes");
-    println!(
-        "{when}: {} MiB resident, {} MiB of cached replies",
-        resident / MIB,
-        replies / MIB
-    );
+    println!("{when}: {} MiB resident, {} MiB of cached replies", resident / MIB, replies / MIB);
     resident
 }
 
@@ -121,10 +111,7 @@ fn exchange(stream: &mut BufReader<TcpStream>, request: &str) -> bool {
     let (mut line, mut length, mut is_ok) = (String::new(), 0, false);
     while line != "\r\n" {
         line.clear();
-        assert!(
-            stream.read_line(&mut line).unwrap() > 0,
-            "the connection was closed"
-        );
+        assert!(stream.read_line(&mut line).unwrap() > 0, "the connection was closed");
         is_ok |= line.starts_with("HTTP/1.1 200");
         if let Some(value) = line.strip_prefix("content-length: ") {
             length = value.trim().parse().unwrap();
@@ -136,10 +123,7 @@ fn exchange(stream: &mut BufReader<TcpStream>, request: &str) -> bool {
 
 fn call(cluster: &Cluster, operation: &str, input: &Value) -> Value {
     let (target, input) = (format!("AmazonSQS.{operation}"), input.to_string());
-    let headers = [
-        ("content-type", "application/x-amz-json-1.0"),
-        ("x-amz-target", &target),
-    ];
+    let headers = [("content-type", "application/x-amz-json-1.0"), ("x-amz-target", &target)];
     let answer = poll::until(LIMIT, operation, || {
         let answer = raw(cluster.addresses()[0], "POST", "/", &headers, input.as_bytes());
         answer.ok().filter(|answer| answer.status == 200)

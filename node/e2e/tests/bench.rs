@@ -39,11 +39,7 @@ fn https_needs_a_certificate_that_is_trusted() {
     let directory = tempfile::tempdir().unwrap();
     let authority = Authority::new(&directory.path().join("made"), "orders");
     let certificate = authority.api("127.0.0.1");
-    let flags = [
-        "--api-tls-required",
-        "--api-tls-dir",
-        certificate.to_str().unwrap(),
-    ];
+    let flags = ["--api-tls-required", "--api-tls-dir", certificate.to_str().unwrap()];
     let cluster = Cluster::start_with(1, &flags);
     let mut bench = millrace_command();
     bench.args("bench receive --messages 10 --connections 2 --seconds 120".split(' '));

@@ -23,11 +23,8 @@ fn start(size: usize) -> Cluster {
 
 async fn reach(cluster: &Cluster) -> (Client, Balancer) {
     let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
-    let client = client_within(
-        balancer.endpoint(),
-        Duration::from_secs(10),
-        Duration::from_secs(60),
-    );
+    let client =
+        client_within(balancer.endpoint(), Duration::from_secs(10), Duration::from_secs(60));
     (client, balancer)
 }
 

@@ -23,9 +23,7 @@ fn topic(cluster: &Cluster, variables: &[(&str, &str)], words: &[&str]) -> Resul
     for (name, _) in std::env::vars().filter(|(name, _)| name.starts_with("AWS_")) {
         command.env_remove(name);
     }
-    command
-        .env("HOME", cluster.directory())
-        .envs(variables.iter().copied());
+    command.env("HOME", cluster.directory()).envs(variables.iter().copied());
     run(command.arg("topic").args(words))
 }
 
@@ -44,11 +42,7 @@ async fn commands_follow_the_settings_of_aws_and_show_a_whole_topic() {
          [profile shop]\nregion = eu-west-3\nendpoint_url = {endpoint}\n"
     );
     fs::write(aws.join("config"), config).unwrap();
-    fs::write(
-        aws.join("credentials"),
-        "[shop]\naws_access_key_id = 111111111111\n",
-    )
-    .unwrap();
+    fs::write(aws.join("credentials"), "[shop]\naws_access_key_id = 111111111111\n").unwrap();
 
     let list = |variables: &[(&str, &str)]| topic(&cluster, variables, &["list"]).unwrap();
     let (region, fallback) = (("AWS_REGION", "eu-west-1"), ("AWS_DEFAULT_REGION", "eu-west-3"));
@@ -70,12 +64,7 @@ async fn commands_follow_the_settings_of_aws_and_show_a_whole_topic() {
     }
     let shown = topic(&cluster, &[], &["show", "virginia"]).unwrap();
     assert!(shown.contains("SubscriptionsConfirmed: 2"), "{shown}");
-    let missing = shown
-        .lines()
-        .filter(|line| line.contains("The queue does not exist"));
+    let missing = shown.lines().filter(|line| line.contains("The queue does not exist"));
     let missing: Vec<&str> = missing.collect();
-    assert!(
-        matches!(missing[..], [line] if line.contains(":odrers ")),
-        "{shown}"
-    );
+    assert!(matches!(missing[..], [line] if line.contains(":odrers ")), "{shown}");
 }

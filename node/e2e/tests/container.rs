@@ -48,17 +48,8 @@ fn smoke_sends_receives_and_leaves_nothing_behind() {
     let mut cluster = Cluster::start(3);
     let endpoint = cluster.endpoint(1);
     let said = run(&["smoke", "--endpoint", &endpoint]).unwrap();
-    let steps: Vec<&str> = said
-        .lines()
-        .filter_map(|line| line.split_whitespace().next())
-        .collect();
-    let all = [
-        "CreateQueue",
-        "SendMessage",
-        "ReceiveMessage",
-        "DeleteMessage",
-        "DeleteQueue",
-    ];
+    let steps: Vec<&str> = said.lines().filter_map(|line| line.split_whitespace().next()).collect();
+    let all = ["CreateQueue", "SendMessage", "ReceiveMessage", "DeleteMessage", "DeleteQueue"];
     assert_eq!(steps, all);
     let only_the_catalog = || {
         let groups = cluster.status(1)["groups"].as_array().map(Vec::len);

@@ -38,11 +38,7 @@ async fn dead_letters_survive_their_leader_on_both_ways() {
     make_visible(&sqs, &dead, handles).await;
 
     let start = sqs.start_message_move_task().source_arn(&arn);
-    start
-        .max_number_of_messages_per_second(RATE)
-        .send()
-        .await
-        .unwrap();
+    start.max_number_of_messages_per_second(RATE).send().await.unwrap();
     await_moved(&sqs, &arn, MESSAGES as i64 / 4).await;
     let leader = cluster.leader_of(DEAD);
     cluster.kill(leader);
@@ -126,9 +122,7 @@ fn assert_each_once(bodies: &BTreeMap<String, usize>) {
 /// only way to hear of it is to ask.
 async fn await_moved(sqs: &Client, arn: &str, count: i64) {
     let moved = tokio::time::timeout(MOVING_LIMIT, ask_until_moved(sqs, arn, count));
-    moved
-        .await
-        .unwrap_or_else(|_| panic!("{count} messages have not moved in {MOVING_LIMIT:?}"));
+    moved.await.unwrap_or_else(|_| panic!("{count} messages have not moved in {MOVING_LIMIT:?}"));
 }
 
 async fn ask_until_moved(sqs: &Client, arn: &str, count: i64) {

@@ -48,10 +48,7 @@ async fn start_and_stop() -> (String, bool) {
     let was_slow = began.elapsed() >= SLOW_START;
     assert!(said.contains("Data: millrace-dev"), "{said}");
     let certificate = "millrace-dev/tls.crt";
-    assert!(
-        said.contains(&format!("https://, with the certificate in {certificate}")),
-        "{said}"
-    );
+    assert!(said.contains(&format!("https://, with the certificate in {certificate}")), "{said}");
     // A second one on the same ports neither claims to be ready nor replaces the certificate.
     let mut second = millrace_command();
     second.args(["dev", "--port", &ports.address(0).port().to_string()]);

@@ -41,10 +41,8 @@ async fn a_node_joins_and_another_leaves_under_load() {
     for name in QUEUES {
         queues.push(Queue::create(&client, name, VISIBILITY).await);
     }
-    let traffic: Vec<Traffic> = [0, 4]
-        .iter()
-        .map(|n| Traffic::start(&client, &queues[*n]))
-        .collect();
+    let traffic: Vec<Traffic> =
+        [0, 4].iter().map(|n| Traffic::start(&client, &queues[*n])).collect();
     progress(&traffic).await;
 
     // The balancer has the place after the third node.
@@ -58,11 +56,7 @@ async fn a_node_joins_and_another_leaves_under_load() {
     let drained =
         tokio::task::block_in_place(|| cluster.operate(1, &["drain", "1", "--wait"])).unwrap();
     let line = node(&drained, 1);
-    assert_eq!(
-        (&line["draining"], &line["placed"]),
-        (&true.into(), &0.into()),
-        "{line}"
-    );
+    assert_eq!((&line["draining"], &line["placed"]), (&true.into(), &0.into()), "{line}");
     assert_eq!(line["catalog_voter"], false, "{line}");
     poll::until(EVEN_LIMIT, "node 1 to close its replicas", || {
         let status = cluster.operate(1, &["status"]).ok()?;
@@ -86,11 +80,7 @@ async fn a_node_joins_and_another_leaves_under_load() {
 
     for (traffic, queue) in traffic.into_iter().zip([&queues[0], &queues[4]]) {
         let history = traffic.drain().await;
-        let failed = history
-            .sends
-            .iter()
-            .filter(|send| send.acknowledged.is_none())
-            .count();
+        let failed = history.sends.iter().filter(|send| send.acknowledged.is_none()).count();
         assert_eq!(failed, 0, "{}: of {} sends", queue.name, history.sends.len());
         assert_eq!(violations(&history), Vec::<String>::new(), "{}", queue.name);
     }
@@ -124,11 +114,7 @@ async fn who_lost_its_disk_or_was_taken_out_joins_under_another_number() {
     let new = cluster.add(&["--renumber"]);
     cluster.restart(&[new]);
     let status = cluster.operate(0, &["status"]).unwrap();
-    assert_eq!(
-        node(&status, 5)["alive"],
-        true,
-        "four is another node's by now: {status:#}"
-    );
+    assert_eq!(node(&status, 5)["alive"], true, "four is another node's by now: {status:#}");
     cluster.operate(0, &["remove", "2", "--lost"]).unwrap();
     cluster.restart(&[1]);
     let status = cluster.operate(0, &["status"]).unwrap();
@@ -164,13 +150,9 @@ async fn a_dead_node_is_replaced() {
         is_there.then_some(())
     })
     .unwrap();
-    let rejected = cluster
-        .operate(0, &["transfer", "1", &dead.to_string()])
-        .unwrap_err();
+    let rejected = cluster.operate(0, &["transfer", "1", &dead.to_string()]).unwrap_err();
     assert!(rejected.contains("has no replica"), "{rejected}");
-    cluster
-        .operate(0, &["remove", &dead.to_string(), "--lost"])
-        .unwrap();
+    cluster.operate(0, &["remove", &dead.to_string(), "--lost"]).unwrap();
 
     // Now another one's death is survived, because there are three replicas.
     let now = self::replicas(&cluster.operate(0, &["status"]).unwrap(), "bereaved.fifo");
@@ -207,12 +189,7 @@ async fn the_only_node_is_replaced_by_three() {
 
     let client = client_within(&cluster.endpoint(new), ATTEMPT_LIMIT, CALL_LIMIT);
     Queue::create(&client, "later", VISIBILITY).await;
-    let received = client
-        .receive_message()
-        .queue_url(&queue.url)
-        .send()
-        .await
-        .unwrap();
+    let received = client.receive_message().queue_url(&queue.url).send().await.unwrap();
     assert_eq!(received.messages()[0].body(), Some("kept"));
 }
 
@@ -250,9 +227,7 @@ async fn a_node_that_nobody_can_replace_keeps_what_it_has() {
     let group = group(&status, "kept")["id"].to_string();
     let leader = group_leader(&status, "kept");
     let other = leader % 3 + 1;
-    cluster
-        .operate(0, &["transfer", &group, &other.to_string()])
-        .unwrap();
+    cluster.operate(0, &["transfer", &group, &other.to_string()]).unwrap();
     poll::until(EVEN_LIMIT, "the other node to lead", || {
         let status = cluster.operate(0, &["status"]).ok()?;
         (group_leader(&status, "kept") == other).then_some(())
@@ -271,15 +246,12 @@ async fn large_queues_are_spread_over_nodes() {
     for name in QUEUES {
         queues.push(Queue::create(&client, name, VISIBILITY).await);
     }
-    let status = await_rest(&cluster, |status| {
-        (1..=4).all(|number| node(status, number)["placed"] == 2)
-    });
+    let status =
+        await_rest(&cluster, |status| (1..=4).all(|number| node(status, number)["placed"] == 2));
     let at = |status: &Value, queue: &Queue| replicas(status, queue.name)[0];
     let first = &queues[0];
     let others = queues[1..].iter();
-    let second = others
-        .clone()
-        .find(|other| at(&status, other) == at(&status, first));
+    let second = others.clone().find(|other| at(&status, other) == at(&status, first));
     let second = second.expect("each node has two queues");
     futures::join!(fill(&client, first), fill(&client, second));
 
@@ -289,11 +261,7 @@ async fn large_queues_are_spread_over_nodes() {
         let of_node = node(&status, at(&status, queue))["bytes"].as_u64().unwrap_or(0);
         let one = BACKLOG_BYTES..BACKLOG_BYTES * 11 / 10;
         assert!(one.contains(&of_queue), "{}: {of_queue} bytes", queue.name);
-        assert!(
-            one.contains(&of_node),
-            "the node of {}: {of_node} bytes",
-            queue.name
-        );
+        assert!(one.contains(&of_node), "the node of {}: {of_node} bytes", queue.name);
     }
     let counts = (1..=4).map(|number| node(&status, number)["placed"].as_u64().unwrap_or(0));
     assert_eq!(counts.clone().sum::<u64>(), 8);
@@ -307,13 +275,9 @@ async fn fill(client: &Client, queue: &Queue) {
         let send = client.send_message().queue_url(&queue.url).message_body(&body);
         let is_fifo = queue.name.ends_with(".fifo");
         let send = send.set_message_group_id(is_fifo.then(|| "g".to_owned()));
-        send.set_message_deduplication_id(is_fifo.then(|| n.to_string()))
-            .send()
+        send.set_message_deduplication_id(is_fifo.then(|| n.to_string())).send()
     });
-    sends
-        .buffer_unordered(4)
-        .for_each(async |sent| drop(sent.unwrap()))
-        .await;
+    sends.buffer_unordered(4).for_each(async |sent| drop(sent.unwrap())).await;
 }
 
 /// Waits until the cluster is as it should be, nothing is on its way, and nothing is to change for
@@ -350,30 +314,20 @@ fn await_share(cluster: &Cluster, number: u64, replicas: u64, leads: u64) {
 
 fn node(status: &Value, number: u64) -> Value {
     let mut nodes = status["nodes"].as_array().into_iter().flatten();
-    nodes
-        .find(|node| node["id"] == number)
-        .cloned()
-        .unwrap_or_default()
+    nodes.find(|node| node["id"] == number).cloned().unwrap_or_default()
 }
 
 fn group(status: &Value, queue: &str) -> Value {
     let mut groups = status["groups"].as_array().into_iter().flatten();
     let is_ours = |group: &&Value| {
-        group["queue"]
-            .as_str()
-            .is_some_and(|name| name.ends_with(&format!("/{queue}")))
+        group["queue"].as_str().is_some_and(|name| name.ends_with(&format!("/{queue}")))
     };
     groups.find(is_ours).cloned().unwrap_or_default()
 }
 
 fn replicas(status: &Value, queue: &str) -> Vec<u64> {
     let group = group(status, queue);
-    group["replicas"]
-        .as_array()
-        .into_iter()
-        .flatten()
-        .filter_map(Value::as_u64)
-        .collect()
+    group["replicas"].as_array().into_iter().flatten().filter_map(Value::as_u64).collect()
 }
 
 fn group_leader(status: &Value, queue: &str) -> u64 {

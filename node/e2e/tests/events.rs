@@ -12,11 +12,7 @@ fn events(cluster: &Cluster, asked: usize, flags: &str) -> Value {
     let mut command = millrace_command();
     command.args(["events", "--output", "json", "--server", &server]);
     let output = command.args(flags.split_whitespace()).output().unwrap();
-    assert!(
-        output.status.success(),
-        "{}",
-        String::from_utf8_lossy(&output.stderr)
-    );
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     serde_json::from_slice(&output.stdout).unwrap()
 }
 
@@ -56,39 +52,16 @@ fn killed_leader_is_replaced_on_record(cluster: &mut Cluster) -> bool {
 async fn events_are_merged_and_survive_a_restart() {
     let mut cluster = Cluster::start_with(3, &["--park-after-seconds", "3600"]);
     let sqs = client(&cluster.endpoint(0));
-    let url = sqs
-        .create_queue()
-        .queue_name("orders")
-        .send()
-        .await
-        .unwrap()
-        .queue_url
-        .unwrap();
-    sqs.send_message()
-        .queue_url(&url)
-        .message_body("secret")
-        .send()
-        .await
-        .unwrap();
+    let url = sqs.create_queue().queue_name("orders").send().await.unwrap().queue_url.unwrap();
+    sqs.send_message().queue_url(&url).message_body("secret").send().await.unwrap();
     sqs.get_queue_url().queue_name("orders").send().await.unwrap();
     let other = client(&cluster.endpoint(1));
-    other
-        .purge_queue()
-        .queue_url(format!("{url}-missing"))
-        .send()
-        .await
-        .unwrap_err();
+    other.purge_queue().queue_url(format!("{url}-missing")).send().await.unwrap_err();
     cluster.operate(2, &["remove", "9"]).unwrap_err();
 
     let calls = ["CreateQueue", "PurgeQueue", "Remove"];
     let reply = await_actions(&cluster, 2, "--kind api,admin --since 1h", &calls);
-    let last = |action| {
-        reply["events"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .rfind(|e| e["action"] == action)
-    };
+    let last = |action| reply["events"].as_array().unwrap().iter().rfind(|e| e["action"] == action);
     let [created, purged, removed] = calls.map(|action| last(action).unwrap());
     assert_eq!(created["subject"], "arn:aws:sqs:us-east-1:000000000000:orders");
     assert_eq!(created["fields"]["account"], "000000000000");
@@ -105,12 +78,7 @@ async fn events_are_merged_and_survive_a_restart() {
     (0..3).for_each(|node| cluster.terminate(node));
     cluster.restart(&[0, 1, 2]);
     await_actions(&cluster, 2, "--kind api,admin", &calls);
-    await_actions(
-        &cluster,
-        2,
-        "--kind leader --resource orders --limit 1",
-        &["elected"],
-    );
+    await_actions(&cluster, 2, "--kind leader --resource orders --limit 1", &["elected"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -126,10 +94,5 @@ async fn a_damaged_journal_is_replaced_and_the_node_serves() {
     sqs.create_queue().queue_name("orders").send().await.unwrap();
     await_actions(&cluster, 0, "--kind journal", &["reset"]);
     await_actions(&cluster, 0, "--kind api", &["CreateQueue"]);
-    assert!(
-        cluster
-            .admin_says(0, "/metrics")
-            .1
-            .contains("millrace_journal_resets_total 1")
-    );
+    assert!(cluster.admin_says(0, "/metrics").1.contains("millrace_journal_resets_total 1"));
 }

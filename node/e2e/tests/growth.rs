@@ -46,9 +46,7 @@ async fn a_saturated_queue_grows() {
     let once: BTreeSet<String> = received.iter().cloned().collect();
     assert_eq!(received.len(), once.len(), "messages, each once");
     assert_eq!(sent.difference(&once).next(), None, "lost");
-    let stray = once
-        .iter()
-        .find(|name| !sent.contains(*name) && !unknown.contains(*name));
+    let stray = once.iter().find(|name| !sent.contains(*name) && !unknown.contains(*name));
     assert_eq!(stray, None, "never sent");
 }
 
@@ -203,9 +201,7 @@ fn filled_partitions(cluster: &Cluster, suffix: &str) -> usize {
 /// acknowledged.
 async fn send_batch(sqs: &Client, url: &str, next: &AtomicUsize) -> (Vec<String>, bool) {
     let first = next.fetch_add(BATCH, Ordering::Relaxed);
-    let names: Vec<String> = (first..first + BATCH)
-        .map(|number| format!("{number}:"))
-        .collect();
+    let names: Vec<String> = (first..first + BATCH).map(|number| format!("{number}:")).collect();
     let entries = names.iter().enumerate().map(|(id, name)| {
         let body = format!("{name}{}", "x".repeat(BYTES));
         let entry = SendMessageBatchRequestEntry::builder().id(id.to_string());

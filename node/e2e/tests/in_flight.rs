@@ -35,31 +35,19 @@ async fn no_more_than_120_000_messages_are_in_flight() {
     call_often(node, "SendMessageBatch", &ten, LIMIT / 10 + AT_ONCE).await;
     let poll = json!({"QueueUrl": url, "MaxNumberOfMessages": 10, "WaitTimeSeconds": 20});
     let replies = call_often(node, "ReceiveMessage", &poll, LIMIT / 10).await;
-    let handles = replies
-        .iter()
-        .flat_map(|reply| reply.split(r#""ReceiptHandle":""#).skip(1));
+    let handles = replies.iter().flat_map(|reply| reply.split(r#""ReceiptHandle":""#).skip(1));
     let handles: Vec<&str> = handles.map(|rest| rest.split_once('"').unwrap().0).collect();
     assert_eq!(handles.len(), LIMIT, "so many may be in flight");
     let mut why = harness::millrace_command();
     harness::root::sign_in(&mut why).env("AWS_ENDPOINT_URL", cluster.endpoint(0));
-    let why = why
-        .args(["queue", "why", "in-flight", "--output", "json"])
-        .output()
-        .unwrap();
-    assert!(
-        String::from_utf8_lossy(&why.stdout).contains("InFlightLimit"),
-        "{why:?}"
-    );
+    let why = why.args(["queue", "why", "in-flight", "--output", "json"]).output().unwrap();
+    assert!(String::from_utf8_lossy(&why.stdout).contains("InFlightLimit"), "{why:?}");
 
     let sqs = client(&cluster.endpoint((leader + 1) % 3));
     let short = sqs.receive_message().queue_url(&url).wait_time_seconds(0);
     let rejected = short.send().await.unwrap_err().into_service_error();
     assert!(rejected.is_over_limit(), "{rejected:?}");
-    assert_eq!(
-        receive(&sqs, &url, 1).await,
-        [""; 0],
-        "a long poll is not rejected"
-    );
+    assert_eq!(receive(&sqs, &url, 1).await, [""; 0], "a long poll is not rejected");
     let mut waiting = Box::pin(receive(&sqs, &url, 20));
     let early = tokio::time::timeout(Duration::from_millis(300), &mut waiting).await;
     assert!(early.is_err(), "there is no room: {early:?}");

@@ -11,32 +11,17 @@ const LIMIT: Duration = Duration::from_secs(60);
 /// Calls node `i`, and retries while it is unavailable.
 fn call(cluster: &Cluster, i: usize, operation: &str, input: &Value) -> Value {
     let (target, body) = (format!("TrentService.{operation}"), input.to_string());
-    let headers = [
-        ("x-amz-target", target.as_str()),
-        ("content-type", "application/x-amz-json-1.1"),
-    ];
+    let headers =
+        [("x-amz-target", target.as_str()), ("content-type", "application/x-amz-json-1.1")];
     let attempt = || raw(cluster.addresses()[i], "POST", "/", &headers, body.as_bytes()).ok();
-    let answer = poll::until(LIMIT, operation, || {
-        attempt().filter(|answer| answer.status < 500)
-    });
+    let answer = poll::until(LIMIT, operation, || attempt().filter(|answer| answer.status < 500));
     serde_json::from_str(&answer.unwrap().body).unwrap_or_default()
 }
 
 /// Calls SNS or SQS on the first node. Returns the reply's XML, which may be an error.
 fn query(cluster: &Cluster, form: &str) -> String {
-    let attempt = || {
-        raw(
-            cluster.addresses()[0],
-            "GET",
-            &format!("/?Action={form}"),
-            &[],
-            b"",
-        )
-        .ok()
-    };
-    poll::until(LIMIT, form, || attempt().filter(|answer| answer.status < 500))
-        .unwrap()
-        .body
+    let attempt = || raw(cluster.addresses()[0], "GET", &format!("/?Action={form}"), &[], b"").ok();
+    poll::until(LIMIT, form, || attempt().filter(|answer| answer.status < 500)).unwrap().body
 }
 
 #[test]
@@ -45,22 +30,15 @@ fn a_message_under_a_deleted_key_does_not_block_its_topic() {
     cluster.shift_clock(0, 0);
     cluster.restart(&[0]);
     let kms = |operation, input: Value| call(&cluster, 0, operation, &input);
-    let [of_topic, of_queue] = [(); 2].map(|()| {
-        kms("CreateKey", json!({}))["KeyMetadata"]["KeyId"]
-            .as_str()
-            .unwrap()
-            .to_owned()
-    });
+    let [of_topic, of_queue] = [(); 2]
+        .map(|()| kms("CreateKey", json!({}))["KeyMetadata"]["KeyId"].as_str().unwrap().to_owned());
     // The queue's disabled key keeps the first message in the topic.
     kms("DisableKey", json!({"KeyId": of_queue}));
     let topic = "TopicArn=arn:aws:sns:us-east-1:000000000000:t";
     let set_key =
         format!("SetTopicAttributes&{topic}&AttributeName=KmsMasterKeyId&AttributeValue=");
     let raw_delivery = "Attributes.entry.1.key=RawMessageDelivery&Attributes.entry.1.value=true";
-    let (queue, key) = (
-        "arn:aws:sqs:us-east-1:000000000000:q",
-        "Attribute.1.Name=KmsMasterKeyId",
-    );
+    let (queue, key) = ("arn:aws:sqs:us-east-1:000000000000:q", "Attribute.1.Name=KmsMasterKeyId");
     for form in [
         format!("CreateQueue&QueueName=q&{key}&Attribute.1.Value={of_queue}"),
         "CreateTopic&Name=t".to_owned(),
@@ -73,10 +51,7 @@ fn a_message_under_a_deleted_key_does_not_block_its_topic() {
         let reply = query(&cluster, &form);
         assert!(!reply.contains("<Error>"), "{form}: {reply}");
     }
-    kms(
-        "ScheduleKeyDeletion",
-        json!({"KeyId": of_topic, "PendingWindowInDays": 7}),
-    );
+    kms("ScheduleKeyDeletion", json!({"KeyId": of_topic, "PendingWindowInDays": 7}));
     // After a restart, no decrypted copy is in memory.
     cluster.kill(0);
     cluster.shift_clock(0, 8 * DAY_MS);
@@ -87,10 +62,7 @@ fn a_message_under_a_deleted_key_does_not_block_its_topic() {
         Some(query(&cluster, receive)).filter(|reply| reply.contains("<Body>"))
     })
     .unwrap();
-    assert!(
-        reply.contains("<Body>later<") && reply.matches("<Body>").count() == 1,
-        "{reply}"
-    );
+    assert!(reply.contains("<Body>later<") && reply.matches("<Body>").count() == 1, "{reply}");
 }
 
 #[test]
@@ -107,17 +79,10 @@ fn keys_survive_a_lost_node_and_keep_their_dates() {
         change("CreateAlias", &json!({"AliasName": alias, "TargetKeyId": id}));
         first("Encrypt", &json!({"KeyId": alias, "Plaintext": "dGV4dA=="}))
     });
-    change(
-        "EnableKeyRotation",
-        &json!({"KeyId": rotated["KeyId"], "RotationPeriodInDays": 90}),
-    );
+    change("EnableKeyRotation", &json!({"KeyId": rotated["KeyId"], "RotationPeriodInDays": 90}));
     change("ScheduleKeyDeletion", &deleted);
-    for operation in [
-        "EnableKeyRotation",
-        "ScheduleKeyDeletion",
-        "CancelKeyDeletion",
-        "EnableKey",
-    ] {
+    for operation in ["EnableKeyRotation", "ScheduleKeyDeletion", "CancelKeyDeletion", "EnableKey"]
+    {
         change(operation, &spared);
     }
     cluster.kill(0);

@@ -26,9 +26,7 @@ const REJECTED_LIMIT: Duration = Duration::from_secs(60);
 /// `millrace cluster upgrade`, asked of node `i`.
 fn levels(cluster: &Cluster, i: usize, flags: &[&str]) -> Value {
     let arguments: Vec<&str> = std::iter::once("upgrade").chain(flags.iter().copied()).collect();
-    cluster
-        .operate(i, &arguments)
-        .unwrap_or_else(|reason| panic!("{reason}"))
+    cluster.operate(i, &arguments).unwrap_or_else(|reason| panic!("{reason}"))
 }
 
 /// Waits until the cluster and all its groups have a level.
@@ -97,11 +95,7 @@ async fn nodes_are_upgraded_and_rolled_back_under_load() {
     // There and back again while the level is held, and there once more.
     roll(&mut cluster, Release::Current, &traffic, true).await;
     let held = levels(&cluster, 2, &[]);
-    assert_eq!(
-        (&held["level"], &held["held"]),
-        (&BEFORE.into(), &true.into()),
-        "{held:#}"
-    );
+    assert_eq!((&held["level"], &held["held"]), (&BEFORE.into(), &true.into()), "{held:#}");
     lead_in_turn(&cluster, &queues, &traffic).await;
     roll(&mut cluster, Release::Before, &traffic, false).await;
     roll(&mut cluster, Release::Current, &traffic, true).await;
@@ -131,25 +125,15 @@ fn the_version_before_rejects(cluster: &mut Cluster, node: usize) {
     cluster.run_as(node, Release::Before);
     cluster.launch(node);
     let ended = cluster.await_end(node, REJECTED_LIMIT);
-    assert!(
-        !ended.success(),
-        "a version that cannot read the directory has started"
-    );
+    assert!(!ended.success(), "a version that cannot read the directory has started");
     let log = cluster.log(node);
-    let own = format!(
-        "has level {}, and this node knows levels up to {BEFORE}",
-        Level::LATEST
-    );
+    let own = format!("has level {}, and this node knows levels up to {BEFORE}", Level::LATEST);
     assert!(log.contains(&own), "{log}");
 }
 
 /// No send failed beyond the SDK's retries, and no guarantee was broken.
 fn is_served_well(history: &History, queue: &Queue) {
-    let failed = history
-        .sends
-        .iter()
-        .filter(|send| send.acknowledged.is_none())
-        .count();
+    let failed = history.sends.iter().filter(|send| send.acknowledged.is_none()).count();
     eprintln!(
         "{}: {} sends, {failed} failed beyond the SDK's retries, {} deliveries",
         queue.name,
@@ -157,11 +141,7 @@ fn is_served_well(history: &History, queue: &Queue) {
         history.deliveries.len(),
     );
     assert_eq!(violations(history), Vec::<String>::new(), "{}", queue.name);
-    assert_eq!(
-        failed, 0,
-        "{}: a send failed beyond the SDK's retries",
-        queue.name
-    );
+    assert_eq!(failed, 0, "{}: a send failed beyond the SDK's retries", queue.name);
 }
 
 /// Made by `make` in it, with a binary of the level before.
@@ -218,12 +198,8 @@ async fn is_read_and_takes_the_level(archive: &str) {
             continue;
         };
         let send = client.send_message().queue_url(url).message_body("after");
-        let sent = send
-            .message_group_id("g")
-            .message_deduplication_id("after")
-            .send()
-            .await
-            .unwrap();
+        let sent =
+            send.message_group_id("g").message_deduplication_id("after").send().await.unwrap();
         assert!(sent.sequence_number().unwrap() > last, "{sent:?} after {last}");
         // A queue keeps the start of its numbers: nodes of two versions must show the same ones.
         assert_eq!(sent.sequence_number().unwrap()[..16], last[..16]);

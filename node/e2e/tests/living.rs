@@ -47,14 +47,7 @@ async fn new_queues_and_partitions_go_to_nodes_that_answer() {
     }
 
     let created = client.create_queue().queue_name("growing").send().await.unwrap();
-    saturate(
-        &cluster,
-        &client,
-        created.queue_url.as_deref().unwrap(),
-        "growing",
-        2,
-    )
-    .await;
+    saturate(&cluster, &client, created.queue_url.as_deref().unwrap(), "growing", 2).await;
     let sent = futures::stream::iter(0..NEW).map(|n| {
         let client = &client;
         async move { send(client, &format!("after-{n}")).await }
@@ -115,11 +108,8 @@ async fn messages_go_on_while_the_catalog_is_away() {
     let url = url.queue_url.unwrap();
     let status = cluster.operate(0, &["status"]).unwrap();
     let mut groups = status["groups"].as_array().into_iter().flatten();
-    let group = groups.find(|group| {
-        group["queue"]
-            .as_str()
-            .is_some_and(|name| name.ends_with("/kept-on"))
-    });
+    let group =
+        groups.find(|group| group["queue"].as_str().is_some_and(|name| name.ends_with("/kept-on")));
     let replicas = group.unwrap()["replicas"].as_array().unwrap().iter();
     let replicas: Vec<usize> = replicas.map(|node| node.as_u64().unwrap() as usize - 1).collect();
     let clients =
@@ -142,20 +132,12 @@ async fn messages_go_on_while_the_catalog_is_away() {
         let turn: usize = turns.next().unwrap();
         let client = &clients[turn % 2];
         let body = format!("{turn}");
-        let sent = client
-            .send_message()
-            .queue_url(&url)
-            .message_body(&body)
-            .send()
-            .await;
+        let sent = client.send_message().queue_url(&url).message_body(&body).send().await;
         assert!(sent.is_ok(), "after {:?}: {sent:?}", began.elapsed());
         let received = client.receive_message().queue_url(&url).send().await.unwrap();
         for message in received.messages.unwrap_or_default() {
             let delete = client.delete_message().queue_url(&url);
-            let deleted = delete
-                .receipt_handle(message.receipt_handle.unwrap())
-                .send()
-                .await;
+            let deleted = delete.receipt_handle(message.receipt_handle.unwrap()).send().await;
             assert!(deleted.is_ok(), "after {:?}: {deleted:?}", began.elapsed());
         }
     }
@@ -174,20 +156,13 @@ async fn send(client: &Client, name: &str) -> Result<(), String> {
 
 /// Waits until nothing is placed on a node any more.
 fn await_replaced(cluster: &Cluster, dead: u64) {
-    poll::until(
-        REPLACED_LIMIT,
-        "a dead node's replicas to be placed elsewhere",
-        || {
-            let status = cluster.operate(0, &["status"]).ok()?;
-            let mut nodes = status["nodes"].as_array().into_iter().flatten();
-            let is_left = |node: &Value| node["id"] == dead && node["placed"] != 0;
-            (!nodes.any(is_left)).then_some(())
-        },
-    )
+    poll::until(REPLACED_LIMIT, "a dead node's replicas to be placed elsewhere", || {
+        let status = cluster.operate(0, &["status"]).ok()?;
+        let mut nodes = status["nodes"].as_array().into_iter().flatten();
+        let is_left = |node: &Value| node["id"] == dead && node["placed"] != 0;
+        (!nodes.any(is_left)).then_some(())
+    })
     .unwrap_or_else(|reason| {
-        panic!(
-            "{reason}: {:#}",
-            cluster.operate(0, &["status"]).unwrap_or_default()
-        )
+        panic!("{reason}: {:#}", cluster.operate(0, &["status"]).unwrap_or_default())
     });
 }

@@ -21,9 +21,7 @@ impl Values {
         let values = text.lines().filter(|line| !line.starts_with('#'));
         let values = values.filter_map(|line| line.rsplit_once(' '));
         Some(Values(
-            values
-                .map(|(name, value)| (name.to_owned(), value.parse().unwrap()))
-                .collect(),
+            values.map(|(name, value)| (name.to_owned(), value.parse().unwrap())).collect(),
         ))
     }
 
@@ -43,11 +41,7 @@ impl Values {
 fn text(cluster: &Cluster, node: usize, path: &str) -> Option<String> {
     let answer = raw(cluster.admin(node), "GET", path, &[], b"").ok()?;
     assert_eq!(answer.status, 200, "{}", answer.body);
-    assert!(
-        answer.head.contains("content-type: application/openmetrics-text"),
-        "{}",
-        answer.head
-    );
+    assert!(answer.head.contains("content-type: application/openmetrics-text"), "{}", answer.head);
     Some(answer.body)
 }
 
@@ -59,9 +53,8 @@ fn sum(cluster: &Cluster, name: &str, labels: &[&str]) -> f64 {
 
 fn await_sum(cluster: &Cluster, name: &str, labels: &[&str], expected: f64) {
     let what = format!("{name} {labels:?} to be {expected}");
-    let reached = poll::until(LIMIT, &what, || {
-        (sum(cluster, name, labels) == expected).then_some(())
-    });
+    let reached =
+        poll::until(LIMIT, &what, || (sum(cluster, name, labels) == expected).then_some(()));
     reached.unwrap_or_else(|reason| panic!("{reason}; it is {}", sum(cluster, name, labels)));
 }
 
@@ -87,26 +80,13 @@ async fn traffic(cluster: &Cluster) {
     let handle = received[0].receipt_handle.clone().unwrap();
     let delete = sqs.delete_message().queue_url(&url).receipt_handle(handle);
     delete.send().await.unwrap();
-    let missing = sqs
-        .get_queue_url()
-        .queue_name("missing")
-        .send()
-        .await
-        .unwrap_err();
+    let missing = sqs.get_queue_url().queue_name("missing").send().await.unwrap_err();
     assert!(missing.into_service_error().is_queue_does_not_exist());
     let empty = create(&sqs, "empty").await;
     for node in 0..3 {
         let sqs = client(&cluster.endpoint(node));
         let receive = sqs.receive_message().queue_url(&empty).wait_time_seconds(1);
-        assert!(
-            receive
-                .send()
-                .await
-                .unwrap()
-                .messages
-                .unwrap_or_default()
-                .is_empty()
-        );
+        assert!(receive.send().await.unwrap().messages.unwrap_or_default().is_empty());
     }
 }
 
@@ -140,9 +120,8 @@ fn is_whole(cluster: &Cluster, node: usize, path: &str, declared: &[&Declaration
 #[tokio::test(flavor = "multi_thread")]
 async fn metrics_follow_what_happens() {
     let mut cluster = Cluster::start(3);
-    let before: Vec<Values> = (0..3)
-        .map(|node| Values::of(&cluster, node, "/metrics").unwrap())
-        .collect();
+    let before: Vec<Values> =
+        (0..3).map(|node| Values::of(&cluster, node, "/metrics").unwrap()).collect();
     traffic(&cluster).await;
     for (node, before) in before.iter().enumerate() {
         is_whole(&cluster, node, "/metrics", &ALL);
@@ -162,10 +141,7 @@ fn has_worked(cluster: &Cluster, node: usize, before: &Values) {
         let rises = line.contains("_total") || line.contains("_count") || line.contains("_bucket");
         // A partition's numbers are told by its leader, which may have changed.
         if rises && !line.starts_with("millrace_queue_") {
-            assert!(
-                after.0.get(line).is_some_and(|now| now >= value),
-                "node {node}: {line} fell"
-            );
+            assert!(after.0.get(line).is_some_and(|now| now >= value), "node {node}: {line} fell");
         }
     }
     for name in [
@@ -173,24 +149,14 @@ fn has_worked(cluster: &Cluster, node: usize, before: &Values) {
         "millrace_wal_batch_records_sum",
         "process_cpu_seconds_total",
     ] {
-        assert!(
-            after.sum(name, &[]) > before.sum(name, &[]),
-            "node {node}: {name}"
-        );
+        assert!(after.sum(name, &[]) > before.sum(name, &[]), "node {node}: {name}");
     }
-    assert_eq!(
-        after.sum("millrace_build_info", &[&format!("node=\"{}\"", node + 1)]),
-        1.0
-    );
+    assert_eq!(after.sum("millrace_build_info", &[&format!("node=\"{}\"", node + 1)]), 1.0);
     assert_eq!(after.sum("millrace_catalog_queues", &[]), 2.0);
 }
 
 fn queues_follow(cluster: &Cluster) {
-    let of_queue = [
-        "account=\"000000000000\"",
-        "region=\"us-east-1\"",
-        "queue=\"measured\"",
-    ];
+    let of_queue = ["account=\"000000000000\"", "region=\"us-east-1\"", "queue=\"measured\""];
     await_sum(cluster, "millrace_queue_messages_visible", &of_queue, 3.0);
     await_sum(cluster, "millrace_queue_messages_in_flight", &of_queue, 1.0);
     await_sum(cluster, "millrace_queue_messages_sent_total", &of_queue, 5.0);
@@ -203,11 +169,7 @@ fn queues_follow(cluster: &Cluster) {
 fn requests_follow(cluster: &Cluster) {
     let sent = ["operation=\"SendMessage\"", "status=\"200\""];
     await_sum(cluster, "millrace_requests_total", &sent, 5.0);
-    let missing = [
-        "operation=\"GetQueueUrl\"",
-        "status=\"400\"",
-        "code=\"QueueDoesNotExist\"",
-    ];
+    let missing = ["operation=\"GetQueueUrl\"", "status=\"400\"", "code=\"QueueDoesNotExist\""];
     await_sum(cluster, "millrace_requests_total", &missing, 1.0);
     let received = ["operation=\"ReceiveMessage\""];
     await_sum(cluster, "millrace_request_duration_seconds_count", &received, 4.0);

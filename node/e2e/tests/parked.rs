@@ -144,11 +144,7 @@ async fn a_queue_is_parked_with_messages_that_are_delayed_or_in_flight() {
     cluster.restart(&[0, 1, 2]);
     await_parked(&cluster, 1);
     assert_eq!(places(&client, &url).await, ["0", "1", "1"]);
-    assert_eq!(
-        parked(&cluster),
-        [1; 3],
-        "GetQueueAttributes has opened the queue"
-    );
+    assert_eq!(parked(&cluster), [1; 3], "GetQueueAttributes has opened the queue");
 
     // The handle is still good. Its message comes back although no client calls.
     let change = client.change_message_visibility().queue_url(&url);
@@ -220,9 +216,7 @@ async fn messages_of_a_parked_queue_become_too_old() {
         let (_, third) = cluster.admin_says(2, "/metrics");
         let pages = [page, others, third].concat();
         let line = format!("queue=\"forgotten\"}} {messages}\n");
-        let mut lines = pages
-            .lines()
-            .filter(|l| l.starts_with("millrace_queue_messages_visible{"));
+        let mut lines = pages.lines().filter(|l| l.starts_with("millrace_queue_messages_visible{"));
         lines.any(|l| format!("{l}\n").ends_with(&line)).then_some(())
     };
     poll::until(PARK_LIMIT, "the parked message in the metrics", || has(1)).unwrap();
@@ -275,10 +269,7 @@ async fn a_consumer_that_waits_keeps_no_queue_awake_and_gets_the_next_message() 
             consumer.abort();
             continue;
         }
-        let send = clients[(i + 1) % 2]
-            .send_message()
-            .queue_url(&url)
-            .message_body("next");
+        let send = clients[(i + 1) % 2].send_message().queue_url(&url).message_body("next");
         send.send().await.unwrap();
         let got = tokio::time::timeout(PARK_LIMIT, consumer).await;
         assert_eq!(got.expect("the message does not come").unwrap(), "next");

@@ -16,24 +16,14 @@ async fn a_checkpoint_waits_for_a_descriptor() {
     let sqs = client(&cluster.endpoint(0));
     let url = create(&sqs, "kept", 30).await;
     let send = async |body: String| {
-        let sent = sqs
-            .send_message()
-            .queue_url(&url)
-            .message_body(&body)
-            .send()
-            .await;
+        let sent = sqs.send_message().queue_url(&url).message_body(&body).send().await;
         (body, sent.unwrap().message_id.unwrap())
     };
     // The first send opens the replica. The second one uses the same connection.
     let first = send("first".to_owned()).await;
     let before = cluster.limit_descriptors(0, 1);
     let second = tokio::time::timeout(LIMIT, send("x".repeat(10_000))).await;
-    let waits = || {
-        cluster
-            .log(0)
-            .contains("waiting for a free file descriptor")
-            .then_some(())
-    };
+    let waits = || cluster.log(0).contains("waiting for a free file descriptor").then_some(());
     poll::until(LIMIT, "the node to run out of descriptors", waits).unwrap();
     cluster.limit_descriptors(0, before);
     cluster.await_checkpoint(0, "kept", 3);
@@ -43,16 +33,10 @@ async fn a_checkpoint_waits_for_a_descriptor() {
 
 /// Whether a call succeeds. Throttling is the only error that it may get.
 fn is_taken(cluster: &Cluster, target: &str, body: &Value) -> bool {
-    let headers = [
-        ("x-amz-target", target),
-        ("content-type", "application/x-amz-json-1.1"),
-    ];
+    let headers = [("x-amz-target", target), ("content-type", "application/x-amz-json-1.1")];
     let body = body.to_string();
     let answer = raw(cluster.addresses()[0], "POST", "/", &headers, body.as_bytes()).unwrap();
-    assert!(
-        answer.status == 200 || answer.body.contains("Throttl"),
-        "{answer:?}"
-    );
+    assert!(answer.status == 200 || answer.body.contains("Throttl"), "{answer:?}");
     answer.status == 200
 }
 
@@ -73,12 +57,7 @@ async fn a_backlog_of_large_messages_leaves_memory() {
     const MEMORY: usize = 64 << 20;
     const MESSAGE: usize = 1 << 20;
     // A parked queue would give its memory back, too.
-    let flags = [
-        "--memory-limit-bytes",
-        &MEMORY.to_string(),
-        "--park-after-seconds",
-        "3600",
-    ];
+    let flags = ["--memory-limit-bytes", &MEMORY.to_string(), "--park-after-seconds", "3600"];
     let cluster = Cluster::start_with(1, &flags);
     let sqs = client(&cluster.endpoint(0));
     let url = create(&sqs, "large", 30).await;
@@ -106,7 +85,5 @@ fn open_replicas_count_as_memory() {
     });
     let put = json!({"StreamName": "tiny", "Records": records.collect::<Vec<_>>()});
     assert!(is_taken(&cluster, "Kinesis_20131202.PutRecords", &put));
-    await_memory(&cluster, "replicas to count", |bytes| {
-        bytes > SHARDS as f64 * 128e3
-    });
+    await_memory(&cluster, "replicas to count", |bytes| bytes > SHARDS as f64 * 128e3);
 }

@@ -63,11 +63,7 @@ impl Config {
             options: vec![("env.java.opts.all".to_owned(), java.to_owned())],
             target,
         };
-        Config {
-            flags,
-            key: Some(key),
-            is_alone: true,
-        }
+        Config { flags, key: Some(key), is_alone: true }
     }
 }
 

@@ -106,10 +106,8 @@ impl Runner {
                 Err(advice) => drop(self.heartbeat.missing.insert(runtime, advice)),
             }
         }
-        let reports = self
-            .tasks
-            .iter()
-            .map(|(id, task)| (id.clone(), task.report.borrow().clone()));
+        let reports =
+            self.tasks.iter().map(|(id, task)| (id.clone(), task.report.borrow().clone()));
         self.heartbeat.reports = within_limit(reports.collect());
         let request = request("RunnerHeartbeat", &self.heartbeat)?;
         self.heartbeat.stored.clear();
@@ -117,10 +115,7 @@ impl Runner {
     }
 
     async fn follow(&mut self, answer: Assignments) {
-        let by_id = answer
-            .assignments
-            .into_iter()
-            .map(|it| (it.application.id.clone(), it));
+        let by_id = answer.assignments.into_iter().map(|it| (it.application.id.clone(), it));
         let mut wanted: BTreeMap<_, _> = by_id.filter(|(id, _)| files::is_id(id)).collect();
         for (id, task) in std::mem::take(&mut self.tasks) {
             let run = task.assignment.borrow().run.number;
@@ -137,25 +132,15 @@ impl Runner {
             }
         }
         for (id, assignment) in wanted {
-            let (reporter, report) = watch::channel(Report {
-                run: assignment.run.number,
-                ..Report::default()
-            });
+            let (reporter, report) =
+                watch::channel(Report { run: assignment.run.number, ..Report::default() });
             let (assignment, assigned) = watch::channel(assignment);
             let steering = tokio::spawn(steering::steer(self.site.clone(), assigned, reporter));
-            self.tasks.insert(
-                id,
-                Task {
-                    assignment,
-                    report,
-                    steering,
-                },
-            );
+            self.tasks.insert(id, Task { assignment, report, steering });
         }
         for id in answer.remove.into_iter().filter(|id| files::is_id(id)) {
             let removal = steering::remove(self.site.clone(), id);
-            self.sweep
-                .spawn(removal.map(|removed| removed.map(|()| Vec::new())));
+            self.sweep.spawn(removal.map(|removed| removed.map(|()| Vec::new())));
         }
     }
 
@@ -185,11 +170,7 @@ fn within_limit(mut reports: BTreeMap<String, Report>) -> BTreeMap<String, Repor
     for (bytes, id) in sizes {
         total += bytes;
         if total > REPORTS_BYTES_MAX {
-            tracing::warn!(
-                id,
-                bytes,
-                "an application's report does not fit into the heartbeat"
-            );
+            tracing::warn!(id, bytes, "an application's report does not fit into the heartbeat");
             reports.remove(&id);
         }
     }
@@ -202,10 +183,7 @@ mod tests {
 
     #[test]
     fn a_huge_report_displaces_no_other() {
-        let huge = Report {
-            error: Some("\0".repeat(REPORTS_BYTES_MAX / 6)),
-            ..Report::default()
-        };
+        let huge = Report { error: Some("\0".repeat(REPORTS_BYTES_MAX / 6)), ..Report::default() };
         let all = [("a".to_owned(), huge), ("b".to_owned(), Report::default())];
         assert_eq!(Vec::from_iter(within_limit(all.into()).into_keys()), ["b"]);
     }

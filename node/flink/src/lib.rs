@@ -47,11 +47,7 @@ impl Command {
                 Command::Install(flags) => install::run(&flags),
                 Command::Exec(flags) => jvm::exec(&env, &flags, stop_on_signal()?).await,
                 Command::Run(flags) => {
-                    let config = Config {
-                        flags: *flags,
-                        key: None,
-                        is_alone: false,
-                    };
+                    let config = Config { flags: *flags, key: None, is_alone: false };
                     run(config, env, stop_on_signal()?).await
                 }
             }
@@ -64,11 +60,7 @@ impl Command {
 /// # Errors
 /// If the configuration is invalid, or the storage cannot be used at the start.
 pub fn run(
-    Config {
-        flags,
-        key,
-        is_alone,
-    }: Config,
+    Config { flags, key, is_alone }: Config,
     env: Env,
     stop: CancellationToken,
 ) -> BoxFuture<'static, anyhow::Result<()>> {
@@ -77,15 +69,10 @@ pub fn run(
         let mut endpoints = vec![flags.target.url().await?];
         endpoints.extend(flags.fallback_endpoints);
         endpoints.dedup();
-        let urls = endpoints
-            .iter()
-            .map(|url| url.to_string().trim_end_matches('/').to_owned());
+        let urls = endpoints.iter().map(|url| url.to_string().trim_end_matches('/').to_owned());
         let urls: Vec<String> = urls.collect();
         let ca = flags.target.ca_bundle.as_ref().filter(|path| !path.is_empty());
-        let ca = ca
-            .map(std::fs::read_to_string)
-            .transpose()
-            .context("cannot read --ca-bundle")?;
+        let ca = ca.map(std::fs::read_to_string).transpose().context("cannot read --ca-bundle")?;
         let storage = storage::open(&flags.state, &flags.bucket, &env)?;
         let mut options = flags.options.into_iter().collect();
         storage.configure(&mut options);

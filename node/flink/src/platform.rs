@@ -13,9 +13,7 @@ pub(crate) trait Platform: Send + Sync {
     /// Each runtime, and what to install if it cannot be started. Each heartbeat asks.
     fn runtimes(&self) -> BTreeMap<String, Result<(), String>> {
         let names = install::RUNTIMES.iter().map(|runtime| runtime.name);
-        names
-            .map(|name| (name.to_owned(), install::find(name).map(drop)))
-            .collect()
+        names.map(|name| (name.to_owned(), install::find(name).map(drop))).collect()
     }
 
     /// The deployment of one run, which need not exist yet. Each renewal of the lease updates

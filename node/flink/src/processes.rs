@@ -70,11 +70,7 @@ impl Processes {
 
 impl Platform for Processes {
     fn open(&self, assignment: watch::Receiver<Assignment>) -> Box<dyn Deployment> {
-        Box::new(Slot {
-            host: self.clone(),
-            assignment,
-            process: None,
-        })
+        Box::new(Slot { host: self.clone(), assignment, process: None })
     }
 }
 
@@ -86,11 +82,7 @@ impl Deployment for Slot {
             };
             let Some(exit) = process.task.try_join_next() else {
                 let rest = format!("http://127.0.0.1:{}", process.port);
-                return Ok(Status::Started {
-                    dashboard: rest.clone(),
-                    rest,
-                    trouble: None,
-                });
+                return Ok(Status::Started { dashboard: rest.clone(), rest, trouble: None });
             };
             self.process = None;
             let exit = exit??;
@@ -99,11 +91,7 @@ impl Deployment for Slot {
                 !exit.killed && !exit.cause.contains("Could not start rest endpoint"),
                 exit.cause
             );
-            Ok(Status::Exited(if exit.success {
-                Ok(())
-            } else {
-                Err(exit.cause)
-            }))
+            Ok(Status::Exited(if exit.success { Ok(()) } else { Err(exit.cause) }))
         })
     }
 
@@ -126,27 +114,9 @@ impl Deployment for Slot {
 }
 
 impl Slot {
-    fn spawn(
-        &self,
-        Launch {
-            restore,
-            mut options,
-            ..
-        }: Launch,
-    ) -> anyhow::Result<Process> {
-        let Assignment {
-            application,
-            run,
-            credentials,
-            ..
-        } = self.assignment.borrow().clone();
-        let Processes {
-            env,
-            endpoints,
-            ca,
-            memory_mib,
-            workspace,
-        } = self.host.clone();
+    fn spawn(&self, Launch { restore, mut options, .. }: Launch) -> anyhow::Result<Process> {
+        let Assignment { application, run, credentials, .. } = self.assignment.borrow().clone();
+        let Processes { env, endpoints, ca, memory_mib, workspace } = self.host.clone();
         let port = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?.port();
         options.insert("rest.port".to_owned(), port.to_string());
         let launch = jvm::Launch {
@@ -172,12 +142,7 @@ impl Slot {
                 () = renewals => Err(anyhow::anyhow!("the lease ended")),
             }
         });
-        Ok(Process {
-            _group: group,
-            task,
-            stop,
-            port,
-        })
+        Ok(Process { _group: group, task, stop, port })
     }
 }
 

@@ -30,10 +30,9 @@ pub(crate) fn encoder(format: Compression) -> io::Result<Box<dyn Encoder>> {
     let mut output = Output::default();
     let codec = match format {
         Compression::None => return Ok(Box::new(Vec::new())),
-        Compression::Gzip => Codec::Gzip(Box::new(GzEncoder::new(
-            output.clone(),
-            flate2::Compression::default(),
-        ))),
+        Compression::Gzip => {
+            Codec::Gzip(Box::new(GzEncoder::new(output.clone(), flate2::Compression::default())))
+        }
         Compression::Zip => {
             let mut zip = ZipWriter::new_stream(output.clone());
             // These options have a fixed modification time.
@@ -46,11 +45,7 @@ pub(crate) fn encoder(format: Compression) -> io::Result<Box<dyn Encoder>> {
         }
         Compression::HadoopSnappy => Codec::HadoopSnappy,
     };
-    Ok(Box::new(Compressor {
-        codec,
-        block: Vec::new(),
-        output,
-    }))
+    Ok(Box::new(Compressor { codec, block: Vec::new(), output }))
 }
 
 impl Compressor {

@@ -21,11 +21,9 @@ impl Formats for AllFormats {
             Encoding::Bytes(format) => {
                 compression::encoder(*format).map_err(|error| error.to_string())
             }
-            Encoding::Table {
-                columns,
-                reader,
-                format,
-            } => Ok(Box::new(table::Table::new(columns, reader, *format)?)),
+            Encoding::Table { columns, reader, format } => {
+                Ok(Box::new(table::Table::new(columns, reader, *format)?))
+            }
         }
     }
 

@@ -12,44 +12,29 @@ const PARQUET: TableFormat = TableFormat::Parquet(ParquetOptions {
 });
 
 fn openx() -> JsonReader {
-    JsonReader::OpenX {
-        case_insensitive: true,
-        dots_to_underscores: false,
-        column_keys: [].into(),
-    }
+    JsonReader::OpenX { case_insensitive: true, dots_to_underscores: false, column_keys: [].into() }
 }
 
 fn hive(format: &str) -> JsonReader {
-    JsonReader::Hive {
-        timestamp_formats: vec![format.to_owned()],
-    }
+    JsonReader::Hive { timestamp_formats: vec![format.to_owned()] }
 }
 
 /// A table with the single column `a`.
 fn table(hive_type: &str, reader: JsonReader, format: TableFormat) -> Encoding {
     let columns = vec![("a".to_owned(), hive_type.to_owned())];
-    Encoding::Table {
-        columns,
-        reader,
-        format,
-    }
+    Encoding::Table { columns, reader, format }
 }
 
 /// The object, and the number of failed records.
 fn encode(encoding: &Encoding, records: &[&str]) -> (Vec<u8>, usize) {
     let mut encoder = AllFormats.encoder(encoding).unwrap();
-    let failed = records
-        .iter()
-        .filter_map(|record| encoder.push(record.as_bytes()).unwrap())
-        .count();
+    let failed =
+        records.iter().filter_map(|record| encoder.push(record.as_bytes()).unwrap()).count();
     (encoder.finish().unwrap(), failed)
 }
 
 fn read(hive_type: &str, reader: JsonReader, json: &str) -> String {
-    match encode(
-        &table(hive_type, reader, TableFormat::Csv),
-        &[&format!(r#"{{"A": {json}}}"#)],
-    ) {
+    match encode(&table(hive_type, reader, TableFormat::Csv), &[&format!(r#"{{"A": {json}}}"#)]) {
         (csv, 0) => str::from_utf8(&csv[2..]).unwrap().trim_end().to_owned(),
         _ => "fails".to_owned(),
     }
@@ -67,17 +52,9 @@ fn each_reader_has_its_rules() {
 #[test]
 fn hive_reads_joda_patterns() {
     for (pattern, text, expected) in [
-        (
-            "yyyy-MM-dd'T'HH:mm:ss.SSSZZ",
-            "2020-02-03T14:05:06.5+01:00",
-            "13:05:06.500",
-        ),
+        ("yyyy-MM-dd'T'HH:mm:ss.SSSZZ", "2020-02-03T14:05:06.5+01:00", "13:05:06.500"),
         ("yyyy-MM-dd'T'HH:mm:ssZ", "2020-02-03T14:05:06Z", "14:05:06"),
-        (
-            "EEE, d MMM yy h 'o''clock' a",
-            "Mon, 3 Feb 20 2 o'clock PM",
-            "14:00:00",
-        ),
+        ("EEE, d MMM yy h 'o''clock' a", "Mon, 3 Feb 20 2 o'clock PM", "14:00:00"),
         ("yyyyMMdd", "20200203", "00:00:00"),
     ] {
         assert_eq!(
@@ -86,11 +63,7 @@ fn hive_reads_joda_patterns() {
         );
     }
     for pattern in ["yyyy ww", "HH:mm", "yyyy'"] {
-        assert!(
-            AllFormats
-                .encoder(&table("timestamp", hive(pattern), PARQUET))
-                .is_err()
-        );
+        assert!(AllFormats.encoder(&table("timestamp", hive(pattern), PARQUET)).is_err());
     }
 }
 
@@ -106,10 +79,7 @@ fn a_failed_record_leaves_no_trace() {
             format,
         );
         let records = [misfit, good, misfit, "{} {", "", "[{}]", &deep, good];
-        assert_eq!(
-            encode(&encoding, &records),
-            (encode(&encoding, &[good, good]).0, 6)
-        );
+        assert_eq!(encode(&encoding, &records), (encode(&encoding, &[good, good]).0, 6));
     }
 }
 
@@ -117,26 +87,14 @@ fn a_failed_record_leaves_no_trace() {
 fn output_is_incremental_and_repeatable() {
     let text: String = (0..40_000_u64).map(|n| (n * n * n).to_string()).collect();
     let record = format!(r#"{{"a": "{text}"}}"#);
-    let compressions = [
-        Compression::Gzip,
-        Compression::Zip,
-        Compression::Snappy,
-        Compression::HadoopSnappy,
-    ];
-    let tables = [
-        (PARQUET, 22),
-        (TableFormat::Avro(Codec::None), 3),
-        (TableFormat::Csv, 3),
-    ];
+    let compressions =
+        [Compression::Gzip, Compression::Zip, Compression::Snappy, Compression::HadoopSnappy];
+    let tables = [(PARQUET, 22), (TableFormat::Avro(Codec::None), 3), (TableFormat::Csv, 3)];
     let tables = tables.map(|(format, count)| (table("string", openx(), format), count));
-    for (encoding, count) in compressions
-        .map(|format| (Encoding::Bytes(format), 1))
-        .into_iter()
-        .chain(tables)
+    for (encoding, count) in
+        compressions.map(|format| (Encoding::Bytes(format), 1)).into_iter().chain(tables)
     {
-        let records: Vec<_> = (0..count)
-            .map(|n| record.replacen('0', &n.to_string(), 1))
-            .collect();
+        let records: Vec<_> = (0..count).map(|n| record.replacen('0', &n.to_string(), 1)).collect();
         let records: Vec<_> = records.iter().map(String::as_str).collect();
         let mut encoder = AllFormats.encoder(&encoding).unwrap();
         let mut early = Vec::new();
@@ -146,20 +104,14 @@ fn output_is_incremental_and_repeatable() {
         }
         let late = encoder.finish().unwrap();
         assert!(early.len() > late.len(), "{encoding:?}");
-        assert!(
-            [early, late].concat() == encode(&encoding, &records).0,
-            "{encoding:?}"
-        );
+        assert!([early, late].concat() == encode(&encoding, &records).0, "{encoding:?}");
     }
 }
 
 #[test]
 fn types_and_records_are_bounded() {
     let wide = |count| {
-        format!(
-            "struct<{}z:int>",
-            (0..count).map(|n| format!("f{n}:int,")).collect::<String>()
-        )
+        format!("struct<{}z:int>", (0..count).map(|n| format!("f{n}:int,")).collect::<String>())
     };
     let deep = |depth| format!("{}int{}", "struct<a:".repeat(depth), ">".repeat(depth));
     let accepts =
@@ -182,10 +134,7 @@ fn types_and_records_are_bounded() {
     for format in [PARQUET, TableFormat::Avro(Codec::None)] {
         assert_eq!(encode(&table(&deep(16), openx(), format), &["{}"]).1, 0);
     }
-    assert_eq!(
-        encode(&table(&wide(1_000), openx(), PARQUET), &[&"{}".repeat(2_000)]).1,
-        1
-    );
+    assert_eq!(encode(&table(&wide(1_000), openx(), PARQUET), &[&"{}".repeat(2_000)]).1, 1);
 }
 
 #[test]

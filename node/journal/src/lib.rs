@@ -100,17 +100,10 @@ impl Journal {
     /// dropped.
     pub fn record(&self, kind: Kind, describe: impl FnOnce(Event) -> Event) {
         let Some(handle) = &self.0 else { return };
-        let Counters {
-            queued, dropped, ..
-        } = &*handle.counters;
+        let Counters { queued, dropped, .. } = &*handle.counters;
         let reserve = |count| (count < QUEUED_MAX).then_some(count + 1);
-        let is_queued = queued[kind as usize]
-            .fetch_update(Relaxed, Relaxed, reserve)
-            .is_ok()
-            && handle
-                .queue
-                .send(Message::Record(describe(Event::now(kind))))
-                .is_ok();
+        let is_queued = queued[kind as usize].fetch_update(Relaxed, Relaxed, reserve).is_ok()
+            && handle.queue.send(Message::Record(describe(Event::now(kind)))).is_ok();
         if !is_queued {
             dropped[kind as usize].fetch_add(1, Relaxed);
         }
@@ -129,9 +122,7 @@ impl Journal {
             events.await.ok()
         };
         let events = tokio::time::timeout(timeout, reading).await;
-        events
-            .map_err(|_| ReadError::Timeout)?
-            .ok_or(ReadError::Unavailable)
+        events.map_err(|_| ReadError::Timeout)?.ok_or(ReadError::Unavailable)
     }
 
     /// Writes the queued events and closes the database. Gives up waiting after `timeout`.

@@ -37,11 +37,8 @@ pub(crate) struct Limits {
 }
 
 impl Limits {
-    pub(crate) const DEFAULT: Limits = Limits {
-        events_per_kind: 5_000,
-        bytes_per_kind: 1 << 20,
-        disk_bytes: 64 << 20,
-    };
+    pub(crate) const DEFAULT: Limits =
+        Limits { events_per_kind: 5_000, bytes_per_kind: 1 << 20, disk_bytes: 64 << 20 };
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -138,13 +135,7 @@ impl Store {
                 usage.bytes += value.len();
             }
         }
-        Ok(Store {
-            db,
-            cipher,
-            path,
-            limits,
-            usage,
-        })
+        Ok(Store { db, cipher, path, limits, usage })
     }
 
     /// Appends events durably and evicts the oldest of their kinds. Returns the size on disk.

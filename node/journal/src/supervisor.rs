@@ -180,9 +180,7 @@ impl Supervisor {
         }
         self.abandoned.retain(|thread| !thread.is_finished());
         if self.abandoned.len() >= ABANDONED_MAX {
-            return Err(StoreError::Exhausted(std::io::Error::other(
-                "too many stuck threads",
-            )));
+            return Err(StoreError::Exhausted(std::io::Error::other("too many stuck threads")));
         }
         let (directory, limits, damage) =
             (self.directory.clone(), self.limits, self.damage.clone());
@@ -243,10 +241,7 @@ impl Database {
     ) -> Result<T, StoreError> {
         let (reply, result) = mpsc::channel();
         // If the thread is gone, `reply` is dropped and `wait` reports it.
-        drop(
-            self.jobs
-                .send(Box::new(move |store| drop(reply.send(job(store))))),
-        );
+        drop(self.jobs.send(Box::new(move |store| drop(reply.send(job(store))))));
         wait(&result, timeout)
     }
 

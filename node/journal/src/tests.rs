@@ -25,12 +25,7 @@ fn event(kind: Kind, time_ms: u64) -> Event {
 }
 
 fn times(store: &Store, filter: &Filter) -> Vec<u64> {
-    store
-        .read(filter)
-        .unwrap()
-        .iter()
-        .map(|event| event.time_ms)
-        .collect()
+    store.read(filter).unwrap().iter().map(|event| event.time_ms).collect()
 }
 
 fn actions(events: &[Event]) -> Vec<&str> {
@@ -48,9 +43,7 @@ fn supervisor(directory: &Path) -> (Supervisor, Arc<Counters>) {
     let counters = Arc::<Counters>::default();
     let mut supervisor = Supervisor::new(directory.to_owned(), Cipher::default(), counters.clone());
     supervisor.retry_interval = Duration::ZERO;
-    supervisor
-        .execute(|store| store.append(&[event(Kind::Api, 1)]))
-        .unwrap();
+    supervisor.execute(|store| store.append(&[event(Kind::Api, 1)])).unwrap();
     (supervisor, counters)
 }
 
@@ -58,10 +51,7 @@ fn supervisor(directory: &Path) -> (Supervisor, Arc<Counters>) {
 async fn events_survive_a_restart_and_an_unused_journal_touches_nothing() {
     let parent = tempfile::tempdir().unwrap();
     let directory = parent.path().join("journal");
-    Journal::start(directory.clone(), Cipher::default())
-        .unwrap()
-        .close(TIMEOUT)
-        .await;
+    Journal::start(directory.clone(), Cipher::default()).unwrap().close(TIMEOUT).await;
     assert!(!directory.exists());
     for action in ["first", "second"] {
         let journal = Journal::start(directory.clone(), Cipher::default()).unwrap();
@@ -69,11 +59,8 @@ async fn events_survive_a_restart_and_an_unused_journal_touches_nothing() {
         journal.close(TIMEOUT).await;
         assert_eq!(journal.stats().written, 1);
     }
-    let events = Journal::start(directory, Cipher::default())
-        .unwrap()
-        .read(all(), TIMEOUT)
-        .await
-        .unwrap();
+    let events =
+        Journal::start(directory, Cipher::default()).unwrap().read(all(), TIMEOUT).await.unwrap();
     assert_eq!(actions(&events), ["first", "second"]);
 }
 
@@ -81,15 +68,8 @@ async fn events_survive_a_restart_and_an_unused_journal_touches_nothing() {
 fn filters_select_the_newest_matches_in_order_of_time() {
     let directory = tempfile::tempdir().unwrap();
     let mut store = Store::open(directory.path(), Limits::DEFAULT, Cipher::default()).unwrap();
-    let events = [
-        (Kind::Api, 30),
-        (Kind::Leader, 20),
-        (Kind::Api, 10),
-        (Kind::Node, 41),
-    ];
-    store
-        .append(&events.map(|(kind, time)| event(kind, time)))
-        .unwrap();
+    let events = [(Kind::Api, 30), (Kind::Leader, 20), (Kind::Api, 10), (Kind::Node, 41)];
+    store.append(&events.map(|(kind, time)| event(kind, time))).unwrap();
     let select = |change: fn(&mut Filter)| {
         let mut filter = all();
         change(&mut filter);
@@ -116,11 +96,7 @@ fn the_largest_event_is_small_and_printable() {
 #[test]
 fn a_kind_evicts_only_its_own_events_and_the_files_stay_bounded() {
     let directory = tempfile::tempdir().unwrap();
-    let limits = Limits {
-        events_per_kind: 50,
-        bytes_per_kind: 10_000,
-        disk_bytes: 1 << 20,
-    };
+    let limits = Limits { events_per_kind: 50, bytes_per_kind: 10_000, disk_bytes: 1 << 20 };
     let mut store = Store::open(directory.path(), limits, Cipher::default()).unwrap();
     store.append(&[event(Kind::Quarantine, 0)]).unwrap();
     let large = |time| event(Kind::Api, time).of("tested", "x".repeat(1000));
@@ -144,11 +120,8 @@ fn a_kind_evicts_only_its_own_events_and_the_files_stay_bounded() {
 /// A journal whose supervisor has not started, as if it were stuck.
 fn stalled() -> (Journal, mpsc::Receiver<Message>, Arc<Counters>) {
     let ((queue, messages), counters) = (mpsc::channel(), Arc::<Counters>::default());
-    let handle = Handle {
-        queue,
-        reads: Arc::new(Semaphore::new(READS_MAX)),
-        counters: counters.clone(),
-    };
+    let handle =
+        Handle { queue, reads: Arc::new(Semaphore::new(READS_MAX)), counters: counters.clone() };
     (Journal(Some(Arc::new(handle))), messages, counters)
 }
 
@@ -164,10 +137,7 @@ async fn a_storm_is_cut_short_and_leaves_room_for_other_kinds() {
     std::thread::spawn(move || supervisor.run(&messages));
     let events = journal.read(all(), TIMEOUT).await.unwrap();
     let of = |kind| events.iter().filter(move |event| event.kind == kind);
-    assert_eq!(
-        (of(Kind::Leader).count() as u64, of(Kind::Api).count()),
-        (QUEUED_MAX, 1)
-    );
+    assert_eq!((of(Kind::Leader).count() as u64, of(Kind::Api).count()), (QUEUED_MAX, 1));
     let gap = of(Kind::Journal).next().unwrap();
     assert_eq!((&*gap.subject, &*gap.fields["count"]), ("leader", "9500"));
     journal.record(Kind::Leader, |event| event.of("elected", "later"));
@@ -268,10 +238,7 @@ fn a_full_journal_needs_well_under_its_disk_bound() {
     let count = limits.bytes_per_kind / serde_json::to_vec(&large).unwrap().len();
     let mut disk_bytes = 0;
     for kind in Kind::ALL {
-        let event = Event {
-            kind,
-            ..large.clone()
-        };
+        let event = Event { kind, ..large.clone() };
         disk_bytes = store.append(&vec![event; count]).unwrap();
     }
     println!("{disk_bytes} bytes on disk");
@@ -284,9 +251,7 @@ fn damage_anywhere_in_the_file_leaves_a_working_journal() {
     for sixteenth in 0..16 {
         let directory = tempfile::tempdir().unwrap();
         let mut store = Store::open(directory.path(), Limits::DEFAULT, Cipher::default()).unwrap();
-        store
-            .append(&Vec::from_iter((0..100).map(|time| event(Kind::Api, time))))
-            .unwrap();
+        store.append(&Vec::from_iter((0..100).map(|time| event(Kind::Api, time)))).unwrap();
         drop(store);
         let path = directory.path().join("db-1/db");
         let mut bytes = std::fs::read(&path).unwrap();

@@ -4,10 +4,7 @@ use std::borrow::Cow;
 
 pub use ids::*;
 
-#[expect(
-    missing_docs,
-    reason = "RFC 9559 describes each element under this name"
-)]
+#[expect(missing_docs, reason = "RFC 9559 describes each element under this name")]
 mod ids {
     pub const EBML: u32 = 0x1A45_DFA3;
     pub const DOC_TYPE: u32 = 0x4282;
@@ -116,9 +113,7 @@ pub fn children(mut bytes: &[u8]) -> impl Iterator<Item = Result<(u32, &[u8]), M
 
 /// The bodies of the children with this id, up to the first error.
 pub fn find_all(bytes: &[u8], id: u32) -> impl Iterator<Item = &[u8]> {
-    children(bytes)
-        .flatten()
-        .filter_map(move |(other, body)| (other == id).then_some(body))
+    children(bytes).flatten().filter_map(move |(other, body)| (other == id).then_some(body))
 }
 
 /// The body of the first child with this id.

@@ -94,11 +94,7 @@ fn from_annex_b(picture: &[u8]) -> Result<Bytes, Unplayable> {
 
 /// A laced block has a count, the sizes of all frames but the last, and the frames.
 fn unlace(lacing: u8, mut body: &[u8]) -> Option<Vec<&[u8]>> {
-    let sized = if lacing == 0 {
-        0
-    } else {
-        usize::from(*body.split_off_first()?)
-    };
+    let sized = if lacing == 0 { 0 } else { usize::from(*body.split_off_first()?) };
     let mut sizes: Vec<usize> = Vec::new();
     for _ in 0..sized {
         let (size, length) = match lacing {
@@ -150,10 +146,7 @@ mod tests {
         let header = write::header(&[write::Track {
             codec_id: "V_MPEG4/ISO/AVC",
             codec_private: b"\0\0\0\x01\x67\x42\0\x1e\0\0\x01\x68\xce".to_vec(),
-            kind: TrackKind::Video {
-                width: 2,
-                height: 2,
-            },
+            kind: TrackKind::Video { width: 2, height: 2 },
         }]);
         let tracks = Tracks::parse(&header).unwrap();
         assert_eq!(tracks.video().codec_name, "avc1.42001e");

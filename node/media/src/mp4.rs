@@ -39,11 +39,8 @@ fn id(track: &Track) -> u32 {
 /// If MP4 cannot hold the track's codec data.
 pub fn init_segment(track: &Track) -> Result<Vec<u8>, Unplayable> {
     let mut moov = moov(vec![trak(track)]);
-    let trex = vec![Trex {
-        track_id: id(track),
-        default_sample_description_index: 1,
-        ..Trex::default()
-    }];
+    let trex =
+        vec![Trex { track_id: id(track), default_sample_description_index: 1, ..Trex::default() }];
     moov.mvex = Some(Mvex { mehd: None, trex });
     file_head(&moov)
 }
@@ -67,24 +64,13 @@ pub fn segment_head(
         flags: Some(if sample.is_key { KEY_FLAGS } else { DEPENDENT_FLAGS }),
         cts: Some(sample.offset),
     });
-    let start = samples
-        .all
-        .first()
-        .map_or(ticks(placement.span_ms.start), |first| first.decoded);
+    let start = samples.all.first().map_or(ticks(placement.span_ms.start), |first| first.decoded);
     let mut traf = Traf::default();
     traf.tfhd.track_id = id(track);
     traf.tfhd.default_base_is_moof = true;
-    traf.tfdt = Some(Tfdt {
-        base_media_decode_time: start.max(0) as u64,
-    });
-    traf.trun.push(Trun {
-        data_offset: Some(0),
-        samples: Vec::from_iter(entries).into(),
-    });
-    let mut moof = Moof {
-        mfhd: Mfhd { sequence_number },
-        traf: vec![traf],
-    };
+    traf.tfdt = Some(Tfdt { base_media_decode_time: start.max(0) as u64 });
+    traf.trun.push(Trun { data_offset: Some(0), samples: Vec::from_iter(entries).into() });
+    let mut moof = Moof { mfhd: Mfhd { sequence_number }, traf: vec![traf] };
     moof.traf[0].trun[0].data_offset = Some((encode(&moof)?.len() + MDAT_HEAD_BYTES) as i32);
     with_mdat(encode(&moof)?, frames.iter().map(|frame| frame.data.len()).sum())
 }
@@ -106,11 +92,7 @@ impl Clip {
         let (trak, samples) = entry.get_or_insert_with(|| (trak(track), Samples::default()));
         samples.extend(track, frames, placement);
         let table = &mut trak.mdia.minf.stbl;
-        table
-            .stco
-            .get_or_insert_default()
-            .entries
-            .push(self.data_bytes as u32);
+        table.stco.get_or_insert_default().entries.push(self.data_bytes as u32);
         table.stsc.entries.push(StscEntry {
             first_chunk: table.stsc.entries.len() as u32 + 1,
             samples_per_chunk: frames.len() as u32,
@@ -136,10 +118,7 @@ impl Clip {
         let tracks = self.tracks.into_iter().flatten();
         let mut moov = moov(tracks.map(|(trak, samples)| samples.index(trak)).collect());
         let data_start = (file_head(&moov)?.len() + MDAT_HEAD_BYTES) as u32;
-        let tables = moov
-            .trak
-            .iter_mut()
-            .flat_map(|trak| &mut trak.mdia.minf.stbl.stco);
+        let tables = moov.trak.iter_mut().flat_map(|trak| &mut trak.mdia.minf.stbl.stco);
         for offset in tables.flat_map(|table| &mut table.entries) {
             *offset = offset.saturating_add(data_start);
         }
@@ -180,20 +159,14 @@ impl Samples {
                 false => (0, decoded + track.frame_ns / 1_000 * TICKS_PER_MS / 1_000),
             };
             let (bytes, is_key) = (frame.data.len() as u32, frame.is_key);
-            self.all.push(Sample {
-                decoded,
-                offset,
-                bytes,
-                is_key,
-            });
+            self.all.push(Sample { decoded, offset, bytes, is_key });
             self.end = end;
         }
     }
 
     fn durations(&self) -> impl Iterator<Item = u32> {
         let ends = self.all.iter().skip(1).map(|next| next.decoded).chain([self.end]);
-        ends.zip(&self.all)
-            .map(|(end, one)| (end - one.decoded).clamp(1, i32::MAX.into()) as u32)
+        ends.zip(&self.all).map(|(end, one)| (end - one.decoded).clamp(1, i32::MAX.into()) as u32)
     }
 
     /// Fills the sample tables of a plain file.
@@ -203,25 +176,15 @@ impl Samples {
             first.decoded = 0;
         }
         let (table, sample_count) = (&mut trak.mdia.minf.stbl, 1);
-        let deltas = self.durations().map(|sample_delta| SttsEntry {
-            sample_count,
-            sample_delta,
-        });
+        let deltas = self.durations().map(|sample_delta| SttsEntry { sample_count, sample_delta });
         table.stts.entries = deltas.collect();
         let sizes = self.all.iter().map(|sample| sample.bytes).collect();
         table.stsz.samples = StszSamples::Different { sizes };
         if trak.mdia.minf.vmhd.is_some() {
-            let offset = |one: &Sample| CttsEntry {
-                sample_count,
-                sample_offset: one.offset,
-            };
-            table.ctts = Some(Ctts {
-                entries: self.all.iter().map(offset).collect(),
-            });
+            let offset = |one: &Sample| CttsEntry { sample_count, sample_offset: one.offset };
+            table.ctts = Some(Ctts { entries: self.all.iter().map(offset).collect() });
             let keys = (1..).zip(&self.all).filter(|(_, sample)| sample.is_key);
-            table.stss = Some(Stss {
-                entries: keys.map(|(number, _)| number).collect(),
-            });
+            table.stss = Some(Stss { entries: keys.map(|(number, _)| number).collect() });
         }
         trak.tkhd.duration = self.durations().map(u64::from).sum();
         trak.mdia.mdhd.duration = trak.tkhd.duration;
@@ -234,10 +197,7 @@ impl Samples {
 /// frames. Such a fragment is decoded at even steps.
 fn to_decoding_times(times: &mut [i64], span: &Range<i64>) {
     times.sort_unstable();
-    let fits = times
-        .iter()
-        .skip(1)
-        .all(|&time| span.start < time && time < span.end);
+    let fits = times.iter().skip(1).all(|&time| span.start < time && time < span.end);
     let step = (span.end - span.start) / times.len().max(1) as i64;
     for (index, time) in (0..).zip(times) {
         if index == 0 || !fits {
@@ -274,10 +234,7 @@ fn trak(track: &Track) -> Trak {
 }
 
 fn moov(trak: Vec<Trak>) -> Moov {
-    let mut moov = Moov {
-        trak,
-        ..Moov::default()
-    };
+    let mut moov = Moov { trak, ..Moov::default() };
     moov.mvhd.timescale = TIMESCALE;
     moov.mvhd.duration = moov.trak.iter().map(|trak| trak.tkhd.duration).max().unwrap_or(0);
     (moov.mvhd.rate, moov.mvhd.volume) = (1.into(), 1.into());
@@ -305,7 +262,6 @@ fn with_mdat(mut boxes: Vec<u8>, data_bytes: usize) -> Result<Vec<u8>, Unplayabl
 
 fn encode(atom: &impl Encode) -> Result<Vec<u8>, Unplayable> {
     let mut bytes = Vec::new();
-    atom.encode(&mut bytes)
-        .map_err(|_| Unplayable::Frame("a value is too large for MP4"))?;
+    atom.encode(&mut bytes).map_err(|_| Unplayable::Frame("a value is too large for MP4"))?;
     Ok(bytes)
 }

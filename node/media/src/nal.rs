@@ -16,15 +16,11 @@ pub(crate) fn has_lengths(mut frame: &[u8]) -> bool {
 
 /// The units of `bytes`, if it begins with a start code. No unit is empty.
 pub(crate) fn annex_b(bytes: &[u8]) -> Option<impl Iterator<Item = &[u8]>> {
-    let first = bytes
-        .strip_prefix(&START_CODE)
-        .or(bytes.strip_prefix(&[0, 0, 0, 1]))?;
+    let first = bytes.strip_prefix(&START_CODE).or(bytes.strip_prefix(&[0, 0, 0, 1]))?;
     let mut rest = Some(first);
     let padded = std::iter::from_fn(move || {
         let all = rest?;
-        let end = all
-            .windows(START_CODE.len())
-            .position(|window| window == START_CODE);
+        let end = all.windows(START_CODE.len()).position(|window| window == START_CODE);
         rest = end.map(|end| &all[end + START_CODE.len()..]);
         Some(&all[..end.unwrap_or(all.len())])
     });

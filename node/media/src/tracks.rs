@@ -92,10 +92,7 @@ impl Tracks {
     /// # Errors
     /// If the audio is not playable.
     pub fn all(&self) -> Result<Vec<Track>, Unplayable> {
-        [Ok(self.video.clone())]
-            .into_iter()
-            .chain(self.audio.clone())
-            .collect()
+        [Ok(self.video.clone())].into_iter().chain(self.audio.clone()).collect()
     }
 }
 
@@ -123,11 +120,7 @@ impl Track {
         };
         let (width, height) = (self.width.into(), self.height.into());
         let kind = write::TrackKind::Video { width, height };
-        encoded.is_ok().then_some(write::Track {
-            codec_id,
-            codec_private,
-            kind,
-        })
+        encoded.is_ok().then_some(write::Track { codec_id, codec_private, kind })
     }
 
     fn parse(entry: &[u8], track_type: u64) -> Result<Track, Unplayable> {
@@ -138,11 +131,7 @@ impl Track {
             (AUDIO_TYPE, "A_AAC") => Track::with_aac,
             _ => return Err(Unplayable::Codec(codec_id.chars().take(64).collect())),
         };
-        let pixels = |id| {
-            find(entry, ebml::VIDEO)
-                .and_then(|video| uint(video, id))
-                .unwrap_or(0)
-        };
+        let pixels = |id| find(entry, ebml::VIDEO).and_then(|video| uint(video, id)).unwrap_or(0);
         let track = Track {
             number: uint(entry, ebml::TRACK_NUMBER).unwrap_or(0),
             width: pixels(ebml::PIXEL_WIDTH),
@@ -168,30 +157,20 @@ impl Track {
             None => Avcc::decode_body(&mut &*data),
         };
         let avcc = avcc.ok().filter(|avcc| avcc.length_size == 4)?;
-        let sets = avcc
-            .sequence_parameter_sets
-            .iter()
-            .chain(&avcc.picture_parameter_sets);
+        let sets = avcc.sequence_parameter_sets.iter().chain(&avcc.picture_parameter_sets);
         self.parameter_sets = nal::with_lengths(sets.map(Vec::as_slice));
         self.codec_name = format!(
             "avc1.{:02x}{:02x}{:02x}",
             avcc.avc_profile_indication, avcc.profile_compatibility, avcc.avc_level_indication
         );
-        self.codec = Codec::Avc1(Avc1 {
-            visual: self.visual(),
-            avcc,
-            ..Avc1::default()
-        });
+        self.codec = Codec::Avc1(Avc1 { visual: self.visual(), avcc, ..Avc1::default() });
         Some(self)
     }
 
     fn with_hevc(mut self, mut data: &[u8]) -> Option<Track> {
         let hvcc = Hvcc::decode_body(&mut data).ok();
         let hvcc = hvcc.filter(|hvcc| hvcc.length_size_minus_one == 3)?;
-        let sets = hvcc
-            .arrays
-            .iter()
-            .filter(|array| (32..=34).contains(&array.nal_unit_type));
+        let sets = hvcc.arrays.iter().filter(|array| (32..=34).contains(&array.nal_unit_type));
         self.parameter_sets =
             nal::with_lengths(sets.flat_map(|array| &array.nalus).map(Vec::as_slice));
         self.codec_name = format!(
@@ -202,18 +181,12 @@ impl Track {
             hvcc.general_level_idc,
             hvcc.general_constraint_indicator_flags[0],
         );
-        self.codec = Codec::Hvc1(Hvc1 {
-            visual: self.visual(),
-            hvcc,
-            ..Hvc1::default()
-        });
+        self.codec = Codec::Hvc1(Hvc1 { visual: self.visual(), hvcc, ..Hvc1::default() });
         Some(self)
     }
 
     fn with_aac(mut self, mut data: &[u8]) -> Option<Track> {
-        let config = DecoderSpecific::decode(&mut data)
-            .ok()
-            .filter(|config| config.profile > 0)?;
+        let config = DecoderSpecific::decode(&mut data).ok().filter(|config| config.profile > 0)?;
         let rate = *SAMPLE_RATES.get(usize::from(config.freq_index))?;
         self.frame_ns = AAC_FRAME_SAMPLES * 1_000_000_000 / i64::from(rate);
         self.codec_name = format!("mp4a.40.{}", config.profile);
@@ -228,12 +201,7 @@ impl Track {
         // These mean MPEG-4 audio (ISO 14496-1, tables 5 and 6).
         (decoder.object_type_indication, decoder.stream_type) = (0x40, 5);
         decoder.dec_specific = Some(config);
-        self.codec = Codec::Mp4a(Mp4a {
-            audio,
-            esds,
-            btrt: None,
-            taic: None,
-        });
+        self.codec = Codec::Mp4a(Mp4a { audio, esds, btrt: None, taic: None });
         Some(self)
     }
 

@@ -53,13 +53,7 @@ pub fn header(tracks: &[Track]) -> Vec<u8> {
         element(WRITING_APP, b"millrace"),
     ];
     let tracks = parent(TRACKS, (1..).zip(tracks).map(track_entry));
-    [
-        parent(EBML, document),
-        UNKNOWN_SEGMENT.to_vec(),
-        parent(INFO, info),
-        tracks,
-    ]
-    .concat()
+    [parent(EBML, document), UNKNOWN_SEGMENT.to_vec(), parent(INFO, info), tracks].concat()
 }
 
 /// A cluster of known size. The blocks are in decoding order.
@@ -91,16 +85,10 @@ pub fn element(id: u32, body: &[u8]) -> Vec<u8> {
 fn track_entry((position, track): (u64, &Track)) -> Vec<u8> {
     let (kind, format) = match track.kind {
         TrackKind::Video { width, height } => {
-            let sides = [
-                number(PIXEL_WIDTH, width.into()),
-                number(PIXEL_HEIGHT, height.into()),
-            ];
+            let sides = [number(PIXEL_WIDTH, width.into()), number(PIXEL_HEIGHT, height.into())];
             (1, parent(VIDEO, sides))
         }
-        TrackKind::Audio {
-            sample_rate,
-            channels,
-        } => {
+        TrackKind::Audio { sample_rate, channels } => {
             let rate = element(SAMPLING_FREQUENCY, &f64::from(sample_rate).to_be_bytes());
             (2, parent(AUDIO, [rate, number(CHANNELS, channels.into())]))
         }

@@ -34,9 +34,7 @@ impl Client {
 
     /// Polls once. A failure selects the next endpoint.
     pub(crate) async fn poll(&self, poll: &Poll) -> anyhow::Result<Work> {
-        self.nodes
-            .poll(SERVICE, &request(POLL_PATH, poll)?, POLL_WAIT * 2)
-            .await
+        self.nodes.poll(SERVICE, &request(POLL_PATH, poll)?, POLL_WAIT * 2).await
     }
 
     /// Calls an operation, and retries at the other endpoints.

@@ -33,10 +33,7 @@ type Unpacked = Result<(Arc<Directory>, u64), String>;
 
 impl Cache {
     pub(crate) fn new() -> Cache {
-        Cache {
-            entries: Mutex::default(),
-            downloads: Arc::new(Semaphore::new(DOWNLOADS_MAX)),
-        }
+        Cache { entries: Mutex::default(), downloads: Arc::new(Semaphore::new(DOWNLOADS_MAX)) }
     }
 
     pub(crate) async fn get(
@@ -73,10 +70,7 @@ impl Cache {
         let permit = self.downloads.clone().acquire_owned().await?;
         let mut zip = Vec::with_capacity(code.bytes as usize);
         while (zip.len() as u64) < code.bytes {
-            let read = ReadCode {
-                id: code.id.clone(),
-                offset: zip.len() as u64,
-            };
+            let read = ReadCode { id: code.id.clone(), offset: zip.len() as u64 };
             let part = client.call(CODE_PATH, &read).await?;
             ensure!(!part.is_empty(), "the zip file is incomplete");
             zip.extend_from_slice(&part);
@@ -85,10 +79,7 @@ impl Cache {
         let unpack = move || {
             let _permit = permit;
             let found = BASE64_STANDARD.encode(digest(&SHA256, &zip));
-            ensure!(
-                found == sha256,
-                "the zip file has the SHA-256 {found}, not {sha256}"
-            );
+            ensure!(found == sha256, "the zip file has the SHA-256 {found}, not {sha256}");
             match unzip(&zip, &directory.0) {
                 Ok(bytes) => Ok(Ok((Arc::new(directory), bytes))),
                 Err(error) if is_fault_of_archive(&error) => Ok(Err(format!("{error:#}"))),

@@ -59,10 +59,7 @@ impl Flags {
         let own = geteuid();
         let user = self.function_uid.or(own.is_root().then_some(NOBODY));
         let user = user.filter(|user| *user != own.as_raw());
-        anyhow::ensure!(
-            user.is_none() || own.is_root(),
-            "only root can use --function-uid"
-        );
+        anyhow::ensure!(user.is_none() || own.is_root(), "only root can use --function-uid");
         Ok(user)
     }
 }

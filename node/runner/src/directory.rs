@@ -35,18 +35,12 @@ impl Workspace {
             }
         }
         let path = parent.join(format!("{PREFIX}{:016x}", env.random.next_u64()));
-        DirBuilder::new()
-            .mode(group.map_or(0o700, |_| 0o710))
-            .create(&path)?;
+        DirBuilder::new().mode(group.map_or(0o700, |_| 0o710)).create(&path)?;
         chown(&path, None, group)?;
         let lock = File::open(&path)?;
         lock.lock()?;
         File::create(path.join(MARKER))?;
-        Ok(Workspace {
-            path,
-            next: AtomicU64::new(0),
-            _lock: lock,
-        })
+        Ok(Workspace { path, next: AtomicU64::new(0), _lock: lock })
     }
 
     /// A new directory that belongs to `owner`, or to the runner.
@@ -54,9 +48,7 @@ impl Workspace {
     /// # Errors
     /// If it cannot be created.
     pub fn directory(&self, owner: Option<u32>) -> io::Result<Directory> {
-        let path = self
-            .path
-            .join(self.next.fetch_add(1, Ordering::Relaxed).to_string());
+        let path = self.path.join(self.next.fetch_add(1, Ordering::Relaxed).to_string());
         fs::create_dir(&path)?;
         let directory = Directory(path);
         chown(&directory.0, owner, owner)?;

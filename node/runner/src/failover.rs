@@ -63,8 +63,7 @@ impl Failover {
     ) -> anyhow::Result<T> {
         let answer = self.send(self.endpoint_for(0), service, request, limit).await;
         let output = answer.and_then(|body| Ok(serde_json::from_slice(&body)?));
-        self.failovers
-            .fetch_add(output.is_err().into(), Ordering::Relaxed);
+        self.failovers.fetch_add(output.is_err().into(), Ordering::Relaxed);
         output
     }
 
@@ -75,10 +74,7 @@ impl Failover {
     pub async fn call(&self, service: &str, request: &Request<Bytes>) -> anyhow::Result<Bytes> {
         let mut attempt = 0;
         loop {
-            match self
-                .send(self.endpoint_for(attempt), service, request, CALL_TIMEOUT)
-                .await
-            {
+            match self.send(self.endpoint_for(attempt), service, request, CALL_TIMEOUT).await {
                 // One retry covers a node with an old view, and a rotated key.
                 Err(error) if attempt > 0 && is_rejection(&error) => return Err(error),
                 Err(_) if attempt + 1 < ATTEMPTS_MAX => sleep(RETRIES.pause(attempt)).await,
@@ -130,8 +126,6 @@ impl Failover {
 }
 
 fn is_rejection(error: &anyhow::Error) -> bool {
-    let status = error
-        .downcast_ref()
-        .map(|error: &ServiceError| error.status.as_u16());
+    let status = error.downcast_ref().map(|error: &ServiceError| error.status.as_u16());
     matches!(status, Some(400 | 403 | 404))
 }

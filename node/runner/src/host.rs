@@ -49,10 +49,6 @@ impl Host {
 
     /// 32 random hexadecimal digits.
     pub(crate) fn random_id(&self) -> String {
-        format!(
-            "{:016x}{:016x}",
-            self.env.random.next_u64(),
-            self.env.random.next_u64()
-        )
+        format!("{:016x}{:016x}", self.env.random.next_u64(), self.env.random.next_u64())
     }
 }

@@ -11,10 +11,7 @@ pub(crate) fn largest_resident_bytes(pid: u32) -> u64 {
     let (mut left, mut pages, mut reads) = (vec![pid.to_string()], 0, 0..READS_MAX);
     while let Some((pid, _)) = left.pop().zip(reads.next()) {
         pages = pages.max(private_pages(&pid).unwrap_or_default());
-        let threads = read_dir(format!("/proc/{pid}/task"))
-            .into_iter()
-            .flatten()
-            .flatten();
+        let threads = read_dir(format!("/proc/{pid}/task")).into_iter().flatten().flatten();
         for (thread, _) in threads.zip(&mut reads) {
             let children = read_to_string(thread.path().join("children")).unwrap_or_default();
             left.extend(children.split_whitespace().map(str::to_owned));

@@ -63,11 +63,7 @@ impl Output {
         tokio::spawn(keep_sending(client, stream, queued));
         let mut reader = JoinSet::new();
         reader.spawn(keep_reading(pipe.clone(), lines.clone()));
-        Ok(Output {
-            pipe,
-            lines,
-            _reader: reader,
-        })
+        Ok(Output { pipe, lines, _reader: reader })
     }
 
     /// Adds a line of the runner, after all that the process has written.
@@ -80,9 +76,7 @@ impl Output {
         }
         lines.end_line();
         if let dropped @ 1.. = std::mem::take(&mut lines.dropped) {
-            lines.push(format!(
-                "{dropped} lines were dropped: the runner's log buffer is full\n"
-            ));
+            lines.push(format!("{dropped} lines were dropped: the runner's log buffer is full\n"));
             // If the notice was dropped too, the next one repeats its count.
             lines.dropped *= dropped;
         }

@@ -33,13 +33,7 @@ impl Polling {
     pub(crate) fn new(host: Arc<Host>, pool: Arc<Pool>, stop: CancellationToken) -> Polling {
         let id = host.random_id();
         tracing::info!(runner = id, runtimes = ?host.runtimes.offer().0, "running functions");
-        Polling {
-            id,
-            host,
-            pool,
-            stop,
-            loads: Default::default(),
-        }
+        Polling { id, host, pool, stop, loads: Default::default() }
     }
 
     /// Serves one coordinator until the runner stops and has reported all its invocations.
@@ -117,9 +111,8 @@ async fn run(pool: Arc<Pool>, client: Arc<Client>, coordinator: u32, invocation:
     if let Err(Failure::Runner(reason)) = &outcome.result {
         tracing::warn!(function, "cannot run a function: {reason}");
     }
-    let (ending, payload) = outcome
-        .result
-        .unwrap_or_else(|failure| failure.into_report(&invocation.request_id));
+    let (ending, payload) =
+        outcome.result.unwrap_or_else(|failure| failure.into_report(&invocation.request_id));
     let report = Report {
         coordinator,
         id: invocation.id,

@@ -30,12 +30,7 @@ pub(crate) struct Pool {
 impl Pool {
     pub(crate) fn new(host: Arc<Host>) -> Pool {
         let slots = Semaphore::new(host.config.flags.max_processes.into());
-        Pool {
-            host,
-            code: Cache::new(),
-            slots,
-            idle: Mutex::default(),
-        }
+        Pool { host, code: Cache::new(), slots, idle: Mutex::default() }
     }
 
     /// Runs an invocation. Dropping the future kills its process.
@@ -88,9 +83,7 @@ impl Pool {
         let limit = Duration::from_secs(self.host.config.flags.idle_seconds.into());
         loop {
             sleep(EVICTION_INTERVAL).await;
-            self.idle
-                .lock()
-                .retain_mut(|process| process.may_stay_idle(limit));
+            self.idle.lock().retain_mut(|process| process.may_stay_idle(limit));
         }
     }
 }

@@ -58,11 +58,7 @@ pub(crate) struct Outcome {
 
 impl Outcome {
     pub(crate) fn not_run(result: Result<(Ending, Bytes), Failure>) -> Outcome {
-        Outcome {
-            result,
-            duration: Duration::ZERO,
-            log_tail: String::new(),
-        }
+        Outcome { result, duration: Duration::ZERO, log_tail: String::new() }
     }
 }
 
@@ -169,10 +165,7 @@ impl Process {
                 (ready, format!("Init Duration: {init_ms:.2} ms\t"))
             }
         };
-        self.output.write(&format!(
-            "START RequestId: {id} Version: {}",
-            self.function.version
-        ));
+        self.output.write(&format!("START RequestId: {id} Version: {}", self.function.version));
         let began = Instant::now();
         let result = async { self.handle(invocation, ready?, limit).await }.await;
         let duration = began.elapsed();
@@ -187,11 +180,7 @@ impl Process {
         ));
         self.idle_since = Instant::now();
         let tail = Some(self.output.end_invocation()).filter(|_| invocation.wants_tail);
-        Outcome {
-            result,
-            duration,
-            log_tail: tail.unwrap_or_default(),
-        }
+        Outcome { result, duration, log_tail: tail.unwrap_or_default() }
     }
 
     async fn ready(&mut self, limit: Duration) -> Result<Reply, Failure> {
@@ -220,14 +209,9 @@ impl Process {
                 (Call::Next, reply) => {
                     drop(reply.send(runtime_api::event(invocation, deadline_ms)))
                 }
-                (
-                    Call::Done {
-                        request_id,
-                        ending,
-                        payload,
-                    },
-                    reply,
-                ) if request_id == invocation.request_id => {
+                (Call::Done { request_id, ending, payload }, reply)
+                    if request_id == invocation.request_id =>
+                {
                     if self.peak_bytes == 0 {
                         self.check_limits()?;
                     }
@@ -260,9 +244,7 @@ impl Process {
     }
 
     fn check_limits(&mut self) -> Result<(), Failure> {
-        self.peak_bytes = self
-            .peak_bytes
-            .max(self.child.id().map_or(0, largest_resident_bytes));
+        self.peak_bytes = self.peak_bytes.max(self.child.id().map_or(0, largest_resident_bytes));
         self.next_check = Instant::now() + CHECK_INTERVAL;
         if self.peak_bytes > u64::from(self.function.memory_mb) << 20 {
             let message = "Runtime exited with error: signal: killed";
@@ -298,10 +280,8 @@ fn set_variables(command: &mut Command, function: &Environment, root: &Path) {
 fn start_failure(command: &Command, error: &io::Error) -> Failure {
     let program = Path::new(command.as_std().get_program());
     let message = format!("cannot start {}: {error}", program.display());
-    let is_unusable = matches!(
-        Errno::from_io_error(error),
-        Some(Errno::NOENT | Errno::ACCESS | Errno::NOEXEC)
-    );
+    let is_unusable =
+        matches!(Errno::from_io_error(error), Some(Errno::NOENT | Errno::ACCESS | Errno::NOEXEC));
     if (is_unusable && program.ends_with("bootstrap")) || error.kind() == ErrorKind::InvalidInput {
         return Failure::Function("Runtime.InvalidEntrypoint", message);
     }

@@ -31,11 +31,7 @@ pub(crate) enum Call {
     /// It waits for an event.
     Next,
     /// The handler returned or threw.
-    Done {
-        request_id: String,
-        ending: Ending,
-        payload: Bytes,
-    },
+    Done { request_id: String, ending: Ending, payload: Bytes },
     /// The process cannot go on.
     Fatal(Failure),
 }
@@ -55,11 +51,7 @@ impl RuntimeApi {
         let (sender, calls) = mpsc::channel(1);
         let mut server = JoinSet::new();
         server.spawn(serve(TcpListener::from_std(listener)?, sender));
-        Ok(RuntimeApi {
-            address,
-            calls,
-            _server: server,
-        })
+        Ok(RuntimeApi { address, calls, _server: server })
     }
 }
 
@@ -78,10 +70,8 @@ async fn serve(listener: TcpListener, calls: mpsc::Sender<(Call, Reply)>) {
         let service = service_fn(move |request| answer(request, calls.clone()));
         // Shell scripts look for the headers as AWS spells them.
         let mut http = http1::Builder::new();
-        connections.spawn(
-            http.title_case_headers(true)
-                .serve_connection(TokioIo::new(stream), service),
-        );
+        connections
+            .spawn(http.title_case_headers(true).serve_connection(TokioIo::new(stream), service));
     }
 }
 
@@ -95,18 +85,13 @@ async fn answer(
     let (reply, response) = oneshot::channel();
     let _ = calls.send((call, reply)).await;
     let rejection = r#"{"errorMessage":"Invalid request ID","errorType":"InvalidRequestID"}"#;
-    Ok(response
-        .await
-        .unwrap_or_else(|_| json(StatusCode::BAD_REQUEST, rejection)))
+    Ok(response.await.unwrap_or_else(|_| json(StatusCode::BAD_REQUEST, rejection)))
 }
 
 async fn parse(request: Request<Incoming>) -> Option<Call> {
     let (head, body) = request.into_parts();
     // Web pages can reach loopback ports, directly or under a host name of their own.
-    let host = head
-        .headers
-        .get("host")
-        .and_then(|host| host.to_str().ok()?.split(':').next());
+    let host = head.headers.get("host").and_then(|host| host.to_str().ok()?.split(':').next());
     if head.headers.contains_key("sec-fetch-site") || host.is_some_and(|host| host != "127.0.0.1") {
         return None;
     }
@@ -126,28 +111,18 @@ async fn parse(request: Request<Incoming>) -> Option<Call> {
         ("POST", ["invocation", id, "error"]) => (*id, Ending::Failed),
         _ => return None,
     };
-    Some(Call::Done {
-        request_id: id.to_owned(),
-        ending,
-        payload,
-    })
+    Some(Call::Done { request_id: id.to_owned(), ending, payload })
 }
 
 /// The answer to [`Call::Next`].
 pub(crate) fn event(invocation: &Invocation, deadline_ms: u64) -> Response {
     let mut response = json(StatusCode::OK, invocation.payload.clone());
     // JSON may have line breaks between its tokens, but a header may not.
-    let context = invocation
-        .client_context
-        .as_ref()
-        .map(|json| json.replace(['\r', '\n'], " "));
+    let context = invocation.client_context.as_ref().map(|json| json.replace(['\r', '\n'], " "));
     for (name, value) in [
         ("lambda-runtime-aws-request-id", Some(&invocation.request_id)),
         ("lambda-runtime-deadline-ms", Some(&deadline_ms.to_string())),
-        (
-            "lambda-runtime-invoked-function-arn",
-            Some(&invocation.invoked_arn),
-        ),
+        ("lambda-runtime-invoked-function-arn", Some(&invocation.invoked_arn)),
         ("lambda-runtime-client-context", context.as_ref()),
         ("lambda-runtime-trace-id", invocation.trace.as_ref()),
     ] {
@@ -166,8 +141,6 @@ pub(crate) fn accepted() -> Response {
 fn json(status: StatusCode, body: impl Into<Bytes>) -> Response {
     let mut response = Response::new(Full::new(body.into()));
     *response.status_mut() = status;
-    response
-        .headers_mut()
-        .insert("content-type", HeaderValue::from_static("application/json"));
+    response.headers_mut().insert("content-type", HeaderValue::from_static("application/json"));
     response
 }

@@ -32,10 +32,7 @@ pub(crate) struct Runtimes {
 
 impl Runtimes {
     pub(crate) async fn find(user: Option<u32>) -> Runtimes {
-        let runtimes = Runtimes {
-            user,
-            ..Runtimes::default()
-        };
+        let runtimes = Runtimes { user, ..Runtimes::default() };
         runtimes.search().await;
         runtimes
     }
@@ -56,30 +53,24 @@ impl Runtimes {
             return;
         }
         let mut probe = self.clean_command(Path::new("python3"));
-        probe
-            .args(["-c", PYTHON_PROBE])
-            .envs(inherited(&["HOME", "PYENV_VERSION"]));
+        probe.args(["-c", PYTHON_PROBE]).envs(inherited(&["HOME", "PYENV_VERSION"]));
         if let Ok(Ok(output)) = timeout(PROBE_TIMEOUT, probe.output()).await
             && output.status.success()
         {
-            self.python
-                .get_or_init(|| String::from_utf8_lossy(&output.stdout).trim().into());
+            self.python.get_or_init(|| String::from_utf8_lossy(&output.stdout).trim().into());
         }
     }
 
     /// The families that can be started, and what to install for the others.
     pub(crate) fn offer(&self) -> (Vec<String>, BTreeMap<String, String>) {
         let (mut found, mut missing) = (vec!["provided".to_owned()], BTreeMap::new());
-        for (family, program, advice) in [
-            ("python", &self.python, INSTALL_PYTHON),
-            ("nodejs", &self.node, INSTALL_NODE),
-        ] {
+        for (family, program, advice) in
+            [("python", &self.python, INSTALL_PYTHON), ("nodejs", &self.node, INSTALL_NODE)]
+        {
             if program.get().is_some() {
                 found.push(family.to_owned());
             } else {
-                let user = self
-                    .user
-                    .map(|user| format!("; user {user} must be able to read both"));
+                let user = self.user.map(|user| format!("; user {user} must be able to read both"));
                 missing.insert(family.to_owned(), advice.to_owned() + &user.unwrap_or_default());
             }
         }
@@ -116,10 +107,7 @@ impl Runtimes {
 }
 
 fn inherited(names: &[&'static str]) -> Vec<(&'static str, std::ffi::OsString)> {
-    names
-        .iter()
-        .filter_map(|name| Some((*name, var_os(name)?)))
-        .collect()
+    names.iter().filter_map(|name| Some((*name, var_os(name)?))).collect()
 }
 
 fn on_path(program: &str) -> Option<PathBuf> {

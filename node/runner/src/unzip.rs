@@ -25,18 +25,11 @@ struct Unpacker<'a> {
 /// Unpacks into the empty directory `root`, and returns an estimate of the disk space used.
 pub(crate) fn unzip(zip: &[u8], root: &Path) -> anyhow::Result<u64> {
     let mut archive = archive::open(Cursor::new(zip)).map_err(anyhow::Error::msg)?;
-    let mut unpacker = Unpacker {
-        root,
-        bytes: 0,
-        files: 0,
-        links: Vec::new(),
-    };
+    let mut unpacker = Unpacker { root, bytes: 0, files: 0, links: Vec::new() };
     for index in 0..archive.len() {
         let entry = archive.by_index(index)?;
         let name = entry.name()?.into_owned();
-        unpacker
-            .add(&name, entry)
-            .with_context(|| format!("cannot unzip {name:.200}"))?;
+        unpacker.add(&name, entry).with_context(|| format!("cannot unzip {name:.200}"))?;
     }
     for (path, target) in unpacker.links {
         symlink(target, path).context("cannot unzip a link")?;
@@ -63,62 +56,39 @@ impl Unpacker<'_> {
         ensure!(depth <= DEPTH_MAX, "the path has more than {DEPTH_MAX} parts");
         let path = self.root.join(PathBuf::from_iter(parts(name)));
         self.files += path.ancestors().take_while(|path| !path.exists()).count();
-        ensure!(
-            self.files <= ENTRIES_MAX,
-            "the archive has more than {ENTRIES_MAX} files"
-        );
+        ensure!(self.files <= ENTRIES_MAX, "the archive has more than {ENTRIES_MAX} files");
         if entry.is_dir() || depth == 0 {
             return Ok(fs::create_dir_all(path)?);
         }
         fs::create_dir_all(path.parent().unwrap_or(self.root))?;
         let declared = entry.size();
         self.bytes = self.bytes.saturating_add(declared);
-        ensure!(
-            self.bytes <= UNZIPPED_BYTES_MAX,
-            "the files exceed {UNZIPPED_BYTES_MAX} bytes"
-        );
+        ensure!(self.bytes <= UNZIPPED_BYTES_MAX, "the files exceed {UNZIPPED_BYTES_MAX} bytes");
         if entry.is_symlink() {
             let target = io::read_to_string(entry.by_ref().take(declared.min(BLOCK_BYTES)))?;
             ensure!(!target.is_empty(), "the link has no target");
-            ensure!(
-                stays_inside(&target, depth - 1),
-                "the link leads outside the archive"
-            );
+            ensure!(stays_inside(&target, depth - 1), "the link leads outside the archive");
             self.links.push((path, target));
         } else {
             let is_program = entry.unix_mode().is_none_or(|mode| mode & 0o111 != 0);
             let mode = if is_program { 0o755 } else { 0o644 };
-            let mut file = File::options()
-                .write(true)
-                .create(true)
-                .truncate(true)
-                .mode(mode)
-                .open(path)?;
+            let mut file =
+                File::options().write(true).create(true).truncate(true).mode(mode).open(path)?;
             io::copy(&mut entry.by_ref().take(declared), &mut file)?;
         }
         // Reading to the end also verifies the checksum.
-        ensure!(
-            entry.read(&mut [0])? == 0,
-            "the file is larger than its header says"
-        );
+        ensure!(entry.read(&mut [0])? == 0, "the file is larger than its header says");
         Ok(())
     }
 }
 
 fn parts(path: &str) -> impl Iterator<Item = Component<'_>> {
-    Path::new(path)
-        .components()
-        .filter(|part| *part != Component::CurDir)
+    Path::new(path).components().filter(|part| *part != Component::CurDir)
 }
 
 /// Whether a path that starts `depth` directories below the root stays inside it. `..` may only
 /// lead the path, because after a link it could go anywhere.
 fn stays_inside(path: &str, depth: usize) -> bool {
-    let up = parts(path)
-        .take_while(|part| *part == Component::ParentDir)
-        .count();
-    up <= depth
-        && parts(path)
-            .skip(up)
-            .all(|part| matches!(part, Component::Normal(_)))
+    let up = parts(path).take_while(|part| *part == Component::ParentDir).count();
+    up <= depth && parts(path).skip(up).all(|part| matches!(part, Component::Normal(_)))
 }

@@ -58,10 +58,7 @@ impl LocalCopy {
 
     /// The positions of the records that may match.
     pub(crate) fn find(&self, hash: u32, bounds: &Bounds) -> Range<usize> {
-        let position = |ms| {
-            self.index
-                .partition_point(|it| (it.hash, it.arrived_ms) < (hash, ms))
-        };
+        let position = |ms| self.index.partition_point(|it| (it.hash, it.arrived_ms) < (hash, ms));
         position(bounds.from_ms.unwrap_or(0))..position(bounds.to_ms.map_or(u64::MAX, |ms| ms + 1))
     }
 

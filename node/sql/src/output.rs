@@ -123,11 +123,7 @@ impl Printer<'_> {
             (_, None) => value.to_string(),
             (Format::Table, Some(text)) => text.to_owned(),
             (Format::Csv, Some(text)) => {
-                let text = if self.is_terminal {
-                    escape(text)
-                } else {
-                    text.to_owned()
-                };
+                let text = if self.is_terminal { escape(text) } else { text.to_owned() };
                 match text.is_empty() || text.contains([',', '"', '\n', '\r']) {
                     true => format!("\"{}\"", text.replace('"', "\"\"")),
                     false => text,

@@ -32,11 +32,7 @@ impl Prompt {
         let file = std::env::home_dir().map(|home| home.join(HISTORY_FILE));
         let saved = file.as_ref().and_then(|file| std::fs::read(file).ok());
         let history = serde_json::from_slice(&saved.unwrap_or_default()).unwrap_or_default();
-        Prompt {
-            terminal: Term::stderr(),
-            file,
-            history,
-        }
+        Prompt { terminal: Term::stderr(), file, history }
     }
 
     /// Reads lines until one ends with a semicolon. Returns `None` when the user leaves.
@@ -74,12 +70,7 @@ impl Prompt {
         self.history.insert(0, script.to_owned());
         self.history.truncate(HISTORY_MAX);
         let Some(path) = &self.file else { return Ok(()) };
-        let file = File::options()
-            .write(true)
-            .create(true)
-            .truncate(true)
-            .mode(0o600)
-            .open(path);
+        let file = File::options().write(true).create(true).truncate(true).mode(0o600).open(path);
         file?.write_all(&serde_json::to_vec_pretty(&self.history)?)
     }
 
@@ -124,7 +115,6 @@ impl Prompt {
         let start = cursor.saturating_sub(width);
         let text = |end| String::from_iter(&line[start..end]).replace(char::is_control, " ");
         let (all, before) = (text(line.len().min(start + width)), text(cursor));
-        self.terminal
-            .write_str(&format!("\r{label}{all}\x1b[K\r{label}{before}"))
+        self.terminal.write_str(&format!("\r{label}{all}\x1b[K\r{label}{before}"))
     }
 }

@@ -34,11 +34,7 @@ pub(crate) fn run(
     let (rewritten, paths) = syntax::extract_paths(sql);
     let mut db = open(source)?;
     declare_streams(&db, sql, source, &paths).map_err(|error| match error {
-        Error::SqlInputError {
-            msg,
-            offset: offset @ 0..,
-            ..
-        } => {
+        Error::SqlInputError { msg, offset: offset @ 0.., .. } => {
             let offset = place.start + offset as usize;
             let advice = match msg.starts_with("no such column") {
                 true => "\nnext: for a member of the record's JSON, write data->>'NAME'",
@@ -53,10 +49,7 @@ pub(crate) fn run(
     let is_same = count_references(&mut db, sql) == count_references(&mut db, &rewritten);
     let original = db.prepare(sql)?;
     let names = Vec::from_iter(original.column_names());
-    ensure!(
-        original.readonly() && !names.is_empty(),
-        usage("only queries are supported")
-    );
+    ensure!(original.readonly() && !names.is_empty(), usage("only queries are supported"));
     let sql = if is_same { &rewritten } else { sql };
     ensure!(!source.follow || can_follow(&db, sql)?, usage(NOT_FOLLOWABLE));
     let printed = output::print(&names, db.prepare(sql)?.query([])?, format, source);
@@ -95,17 +88,10 @@ fn declare_streams(
             return Err(error);
         };
         let missing = msg.strip_prefix("no such table: ").map(str::to_owned);
-        let name = missing
-            .filter(|name| previous.as_ref() != Some(name))
-            .ok_or(error)?;
+        let name = missing.filter(|name| previous.as_ref() != Some(name)).ok_or(error)?;
         previous = Some(name.clone());
         let (source, paths) = (source.clone(), paths.to_vec());
-        Stream {
-            name,
-            source,
-            paths,
-        }
-        .register(db)?;
+        Stream { name, source, paths }.register(db)?;
     }
     Ok(())
 }
@@ -135,7 +121,5 @@ fn can_follow(db: &Connection, sql: &str) -> Result<bool> {
     let waits = |step: &String| step.contains(PLAN_MARK) || step.contains("TEMP B-TREE");
     Ok(plan.first().is_some_and(|step| step.contains(PLAN_MARK))
         && !plan[1..].iter().any(waits)
-        && !explain("", "opcode")?
-            .iter()
-            .any(|opcode| opcode.starts_with("Agg")))
+        && !explain("", "opcode")?.iter().any(|opcode| opcode.starts_with("Agg")))
 }

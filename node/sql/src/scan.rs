@@ -76,11 +76,7 @@ type Page = Result<Option<Vec<Record>>>;
 impl Scan {
     pub(crate) fn start(source: &Arc<Source>, stream: &str, bounds: &Bounds) -> Scan {
         let (sender, pages) = mpsc::channel(1);
-        let member = if stream.starts_with("arn:") {
-            "StreamARN"
-        } else {
-            "StreamName"
-        };
+        let member = if stream.starts_with("arn:") { "StreamARN" } else { "StreamName" };
         let (source, stream, bounds) = (source.clone(), json!({ member: stream }), bounds.clone());
         let stop = source.cancel.child_token();
         tokio::spawn(stop.clone().run_until_cancelled_owned(async move {
@@ -121,9 +117,7 @@ async fn read_stream(
     pages: &mpsc::Sender<Page>,
 ) -> Result<()> {
     if source.follow {
-        bounds
-            .from_ms
-            .get_or_insert(std::time::UNIX_EPOCH.elapsed()?.as_millis() as u64);
+        bounds.from_ms.get_or_insert(std::time::UNIX_EPOCH.elapsed()?.as_millis() as u64);
     }
     let mut idle = Vec::new();
     for _ in 0..CONNECTIONS {
@@ -169,12 +163,7 @@ async fn read_stream(
         }
         ended.insert(shard.id);
         if source.follow && bounds.shard.is_none() {
-            waiting.extend(
-                shard
-                    .children
-                    .into_iter()
-                    .map(|it| (it.shard_id, it.parent_shards)),
-            );
+            waiting.extend(shard.children.into_iter().map(|it| (it.shard_id, it.parent_shards)));
         }
     }
 }
@@ -187,14 +176,9 @@ async fn list_shards(
     let (mut shards, mut input) = (BTreeMap::new(), stream.clone());
     loop {
         let page = connection.stream("ListShards", &input).await?;
-        for shard in page["Shards"]
-            .as_array()
-            .context("ListShards returned no shards")?
-        {
+        for shard in page["Shards"].as_array().context("ListShards returned no shards")? {
             let text = |member: &str| shard[member].as_str().map(str::to_owned);
-            let parents = text("ParentShardId")
-                .into_iter()
-                .chain(text("AdjacentParentShardId"));
+            let parents = text("ParentShardId").into_iter().chain(text("AdjacentParentShardId"));
             shards.insert(text("ShardId").unwrap_or_default(), parents.collect());
         }
         let Some(token) = page["NextToken"].as_str() else {
@@ -234,9 +218,7 @@ impl Shard {
             Err(error) if has_code(&error, "ExpiredIteratorException") => self.iterator = None,
             Err(error) if has_code(&error, "ProvisionedThroughputExceededException") => {}
             body => {
-                return self
-                    .advance(&body?)
-                    .context("the response to GetRecords is invalid");
+                return self.advance(&body?).context("the response to GetRecords is invalid");
             }
         }
         self.due = Some(Instant::now() + PAUSE);
@@ -271,9 +253,7 @@ impl Shard {
             self.iterator = output?["ShardIterator"].as_str().map(str::to_owned);
         }
         let input = json!({ "ShardIterator": self.iterator, "Limit": self.limit });
-        connection
-            .stream_bytes("GetRecords", input.to_string().into())
-            .await
+        connection.stream_bytes("GetRecords", input.to_string().into()).await
     }
 
     fn advance(&mut self, body: &Bytes) -> Result<Vec<Record>> {

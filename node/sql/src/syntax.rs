@@ -17,18 +17,14 @@ const EXTRACTION: &str = r#"((?:[[:word:]]+\.|"[^"]*"\.)?)(?i:data) *->> *'([^']
 /// The tokens other than comments.
 pub(crate) fn tokens(sql: &str) -> impl Iterator<Item = Match<'_>> {
     static TOKENS: LazyLock<Regex> = LazyLock::new(|| Regex::new(TOKEN).expect("it is valid"));
-    TOKENS
-        .find_iter(sql)
-        .filter(|it| !matches!(it.as_str().get(..2), Some("--" | "/*")))
+    TOKENS.find_iter(sql).filter(|it| !matches!(it.as_str().get(..2), Some("--" | "/*")))
 }
 
 /// The place of each statement in a script.
 pub(crate) fn statements(script: &str) -> Vec<Range<usize>> {
     let tokens = Vec::from_iter(tokens(script));
     let statements = tokens.split(|token| token.as_str() == ";");
-    statements
-        .filter_map(|it| Some(it.first()?.start()..it.last()?.end()))
-        .collect()
+    statements.filter_map(|it| Some(it.first()?.start()..it.last()?.end())).collect()
 }
 
 /// Replaces each `data->>'path'` with a hidden column, and returns the paths. A join can index a
@@ -40,9 +36,7 @@ pub(crate) fn extract_paths(sql: &str) -> (String, Vec<Path>) {
     // keeps the column an expression, which no join can index.
     let has_text = tokens(sql).any(|token| {
         let token = token.as_str().to_lowercase();
-        ["partition_key", "text", "char", "clob"]
-            .iter()
-            .any(|word| token.contains(word))
+        ["partition_key", "text", "char", "clob"].iter().any(|word| token.contains(word))
             && !token.starts_with('\'')
     });
     let sign = if has_text { "+" } else { "" };
@@ -78,10 +72,6 @@ pub(crate) fn point_at(script: &str, offset: usize) -> String {
     let before = script.get(..offset).unwrap_or(script);
     let start = before.rfind('\n').map_or(0, |at| at + 1);
     let (line, column) = (before.split('\n').count(), before[start..].chars().count() + 1);
-    let text = script[start..]
-        .lines()
-        .next()
-        .unwrap_or_default()
-        .replace('\t', " ");
+    let text = script[start..].lines().next().unwrap_or_default().replace('\t', " ");
     format!("line {line}, column {column}\n  {text}\n {}^", " ".repeat(column))
 }

@@ -1,8 +1,5 @@
 //! A stream as a virtual table. Constraints only narrow what is read: SQLite checks them again.
-#![expect(
-    unsafe_code,
-    reason = "rusqlite's traits for virtual tables prescribe a C layout"
-)]
+#![expect(unsafe_code, reason = "rusqlite's traits for virtual tables prescribe a C layout")]
 
 use std::borrow::Cow;
 use std::cell::RefCell;
@@ -98,21 +95,12 @@ unsafe impl VTab for Table {
             String::from_iter(paths)
         );
         let (base, plans) = Default::default();
-        Ok((
-            CString::new(schema)?.into(),
-            Table {
-                base,
-                stream,
-                plans,
-            },
-        ))
+        Ok((CString::new(schema)?.into(), Table { base, stream, plans }))
     }
 
     fn best_index(&self, info: &mut IndexInfo) -> Result<bool> {
         let (mut plan, mut rows) = (Plan::default(), 1e6);
-        let all = info
-            .constraints()
-            .map(|it| (it.is_usable(), it.column(), it.operator()));
+        let all = info.constraints().map(|it| (it.is_usable(), it.column(), it.operator()));
         for (n, (is_usable, column, operator)) in Vec::from_iter(all).into_iter().enumerate() {
             let argument = match (column as usize, operator) {
                 (ARRIVED, SQLITE_INDEX_CONSTRAINT_GT | SQLITE_INDEX_CONSTRAINT_GE) => {
@@ -130,14 +118,9 @@ unsafe impl VTab for Table {
             // SQLite would start a loop for each value of an IN.
             if is_usable && !info.is_in_constraint(n)? && info.collation(n)? == "BINARY" {
                 // Bounds count for little, or SQLite would scan once for each side of an OR.
-                rows *= if matches!(argument, Argument::Key(_)) {
-                    1e-4
-                } else {
-                    0.85
-                };
+                rows *= if matches!(argument, Argument::Key(_)) { 1e-4 } else { 0.85 };
                 plan.arguments.push(argument);
-                info.constraint_usage(n)
-                    .set_argv_index(plan.arguments.len() as c_int);
+                info.constraint_usage(n).set_argv_index(plan.arguments.len() as c_int);
             }
         }
         info.set_estimated_cost(rows + 10.0);
@@ -149,12 +132,7 @@ unsafe impl VTab for Table {
     }
 
     fn open(&self) -> Result<Cursor<'_>> {
-        Ok(Cursor {
-            base: Default::default(),
-            table: self,
-            rows: Rows::Empty,
-            record: None,
-        })
+        Ok(Cursor { base: Default::default(), table: self, rows: Rows::Empty, record: None })
     }
 }
 
@@ -193,10 +171,7 @@ impl Plan {
         let mut key = DefaultHasher::new();
         for argument in &self.arguments {
             if let Argument::Key(column) = argument {
-                hash_value(
-                    record.column(*column, &stream.paths, &mut String::new()),
-                    &mut key,
-                );
+                hash_value(record.column(*column, &stream.paths, &mut String::new()), &mut key);
             }
         }
         key.finish() as u32

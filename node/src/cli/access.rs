@@ -32,11 +32,7 @@ pub struct AccessFlags {
     /// File with the root's credentials, one ACCESS_KEY_ID:SECRET on each line. Changes are
     /// reloaded automatically [default: the variables MILLRACE_ROOT_ACCESS_KEY_ID and
     /// MILLRACE_ROOT_SECRET_ACCESS_KEY].
-    #[arg(
-        long,
-        env = "MILLRACE_ROOT_CREDENTIALS_FILE",
-        help_heading = "Security"
-    )]
+    #[arg(long, env = "MILLRACE_ROOT_CREDENTIALS_FILE", help_heading = "Security")]
     root_credentials_file: Option<PathBuf>,
     /// File to append denials and management calls to, as JSON lines in CloudTrail's format. Use -
     /// for standard output [default: only `millrace events` has them].
@@ -66,11 +62,7 @@ impl AccessFlags {
 
     /// One of the root's current keys. Without any, access control is off and a placeholder works.
     pub(super) fn root_key(&self) -> anyhow::Result<(String, String)> {
-        match (
-            given(&self.root_credentials_file),
-            variable(ROOT_KEY_ID),
-            variable(ROOT_SECRET),
-        ) {
+        match (given(&self.root_credentials_file), variable(ROOT_KEY_ID), variable(ROOT_SECRET)) {
             (Some(path), ..) => read_keys(&path)?.pop_first().context("the root has no key"),
             (None, Some(id), Some(secret)) => checked_key(&id, &secret),
             (None, ..) => checked_key("runner", "runner"),
@@ -81,11 +73,7 @@ impl AccessFlags {
     pub(super) fn open(&self, default: Mode) -> anyhow::Result<AccessConfig> {
         let mode = self.auth.unwrap_or(default);
         let root = Arc::<RootKeys>::default();
-        match (
-            given(&self.root_credentials_file),
-            variable(ROOT_KEY_ID),
-            variable(ROOT_SECRET),
-        ) {
+        match (given(&self.root_credentials_file), variable(ROOT_KEY_ID), variable(ROOT_SECRET)) {
             (Some(path), None, None) => {
                 root.replace(warn_if_weak(read_keys(&path)?));
                 let root = Arc::downgrade(&root);
@@ -111,11 +99,7 @@ impl AccessFlags {
                 .with_context(|| format!("cannot open --audit-log {}", path.display()))
         };
         let audit_log = given(&self.audit_log).map(open).transpose()?;
-        let networks = self
-            .trusted_proxies
-            .iter()
-            .flatten()
-            .filter(|network| !network.is_empty());
+        let networks = self.trusted_proxies.iter().flatten().filter(|network| !network.is_empty());
         let networks = networks.map(|network| {
             network.parse().with_context(|| {
                 format!("--trusted-proxies takes networks such as 10.0.8.0/24, not {network}")

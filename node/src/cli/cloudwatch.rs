@@ -36,18 +36,10 @@ pub struct CloudWatchFlags {
     )]
     history_bytes_max: Option<u64>,
     /// How long a log group without a retention policy keeps events [default: 604800].
-    #[arg(
-        long,
-        env = "MILLRACE_LOGS_RETENTION_SECONDS",
-        help_heading = "CloudWatch"
-    )]
+    #[arg(long, env = "MILLRACE_LOGS_RETENTION_SECONDS", help_heading = "CloudWatch")]
     logs_retention_seconds: Option<NonZeroU32>,
     /// Size beyond which a log group drops its oldest events [default: 64 MiB].
-    #[arg(
-        long,
-        env = "MILLRACE_LOGS_GROUP_BYTES_MAX",
-        help_heading = "CloudWatch"
-    )]
+    #[arg(long, env = "MILLRACE_LOGS_GROUP_BYTES_MAX", help_heading = "CloudWatch")]
     logs_group_bytes_max: Option<NonZeroU64>,
 }
 

@@ -11,8 +11,6 @@ pub(super) fn find(program: &Path) -> Option<PathBuf> {
         1 => split_paths(&var_os("PATH")?).collect(),
         _ => vec![PathBuf::new()],
     };
-    let mut paths = directories
-        .iter()
-        .flat_map(|directory| absolute(directory.join(program)));
+    let mut paths = directories.iter().flat_map(|directory| absolute(directory.join(program)));
     paths.find(|path| path.is_file() && access(path, Access::EXEC_OK).is_ok())
 }

@@ -39,9 +39,8 @@ impl FirehoseFlags {
 
     /// The settings, with the same endpoints as SNS. The binary adds the formats.
     pub(super) fn resolve(&self, sns: &SnsConfig) -> FirehoseConfig {
-        let (usual, span) = (FirehoseConfig::default(), |seconds: u32| {
-            Duration::from_secs(seconds.into())
-        });
+        let (usual, span) =
+            (FirehoseConfig::default(), |seconds: u32| Duration::from_secs(seconds.into()));
         FirehoseConfig {
             private_endpoints: sns.private_endpoints,
             interval_max: self.interval_max_seconds.map(span),

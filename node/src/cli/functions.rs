@@ -26,11 +26,7 @@ pub async fn run(Flags { shared, command }: Flags<Command>, env: Env) -> anyhow:
     match command {
         Command::Client(command) => command.run(&env, &shared).await,
         Command::Run(flags) => {
-            let config = node_runner::Config {
-                flags,
-                target: shared.target,
-                key: None,
-            };
+            let config = node_runner::Config { flags, target: shared.target, key: None };
             node_runner::run(config, env, stop_on_signal()?).await
         }
     }

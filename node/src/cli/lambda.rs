@@ -22,9 +22,7 @@ pub struct LambdaFlags {
 impl LambdaFlags {
     /// Fills unset settings from `file`.
     pub(super) fn or(self, file: LambdaFlags) -> LambdaFlags {
-        LambdaFlags {
-            retry_seconds: self.retry_seconds.or(file.retry_seconds),
-        }
+        LambdaFlags { retry_seconds: self.retry_seconds.or(file.retry_seconds) }
     }
 
     /// The settings, with the same function URLs as SNS.

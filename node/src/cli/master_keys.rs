@@ -9,6 +9,5 @@ use raft::env::encryption::MasterKeys;
 /// pass the key itself.
 pub(super) fn master_keys(file: Option<&Path>, wrong: &mut ConfigErrors) -> Option<MasterKeys> {
     let keys = MasterKeys::read(file?);
-    keys.map_err(|error| wrong.add(format!("--master-key-file cannot be used: {error}")))
-        .ok()
+    keys.map_err(|error| wrong.add(format!("--master-key-file cannot be used: {error}"))).ok()
 }

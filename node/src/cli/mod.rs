@@ -37,13 +37,7 @@ const WORKER_THREADS_MAX: usize = 1024;
 #[command(name = "millrace", version)]
 pub struct Cli {
     /// Log format. Logs go to standard error.
-    #[arg(
-        long,
-        env = "MILLRACE_LOG_FORMAT",
-        value_enum,
-        default_value_t,
-        global = true
-    )]
+    #[arg(long, env = "MILLRACE_LOG_FORMAT", value_enum, default_value_t, global = true)]
     #[arg(help_heading = "Process")]
     pub log_format: LogFormat,
     /// Number of threads that serve requests [default: half the CPUs].
@@ -176,9 +170,7 @@ pub struct Dev {
 }
 
 fn listen_address(text: &str) -> Result<(IpAddr, Option<u16>), &'static str> {
-    let with_port = text
-        .parse()
-        .map(|address: SocketAddr| (address.ip(), Some(address.port())));
+    let with_port = text.parse().map(|address: SocketAddr| (address.ip(), Some(address.port())));
     with_port
         .or_else(|_| text.parse().map(|ip| (ip, None)))
         .map_err(|_| "expected an address such as 0.0.0.0 or 0.0.0.0:4566")

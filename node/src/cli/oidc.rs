@@ -13,26 +13,14 @@ use serde::Deserialize;
 pub struct OidcFlags {
     /// URL of an OpenID Connect provider that may have a private address, such as the Kubernetes
     /// API server. Accounts must still register it in IAM [default: none].
-    #[arg(
-        long = "oidc-issuer",
-        env = "MILLRACE_OIDC_ISSUER",
-        help_heading = "Security"
-    )]
+    #[arg(long = "oidc-issuer", env = "MILLRACE_OIDC_ISSUER", help_heading = "Security")]
     issuer: Option<String>,
     /// PEM file with the CAs of --oidc-issuer [default: the machine's CAs].
-    #[arg(
-        long = "oidc-ca-file",
-        env = "MILLRACE_OIDC_CA_FILE",
-        help_heading = "Security"
-    )]
+    #[arg(long = "oidc-ca-file", env = "MILLRACE_OIDC_CA_FILE", help_heading = "Security")]
     ca_file: Option<PathBuf>,
     /// File with a bearer token for fetching the keys of --oidc-issuer. Needs --oidc-ca-file
     /// [default: none].
-    #[arg(
-        long = "oidc-token-file",
-        env = "MILLRACE_OIDC_TOKEN_FILE",
-        help_heading = "Security"
-    )]
+    #[arg(long = "oidc-token-file", env = "MILLRACE_OIDC_TOKEN_FILE", help_heading = "Security")]
     token_file: Option<PathBuf>,
 }
 
@@ -48,11 +36,7 @@ impl OidcFlags {
 
     /// Validates the flags.
     pub(super) fn checked(&self, wrong: &mut ConfigErrors) -> Option<PrivateIssuer> {
-        let OidcFlags {
-            issuer,
-            ca_file,
-            token_file,
-        } = self.clone();
+        let OidcFlags { issuer, ca_file, token_file } = self.clone();
         // The token goes wherever the discovery document points, so its CA must be a chosen one.
         if token_file.is_some() && ca_file.is_none() {
             wrong.add("--oidc-token-file needs --oidc-ca-file");
@@ -60,18 +44,12 @@ impl OidcFlags {
         for (flag, path) in [("--oidc-ca-file", &ca_file), ("--oidc-token-file", &token_file)] {
             let Some(path) = path else { continue };
             wrong.ensure(issuer.is_some(), || format!("{flag} needs --oidc-issuer"));
-            wrong.ensure(path.is_file(), || {
-                format!("{flag} {} is not a file", path.display())
-            });
+            wrong.ensure(path.is_file(), || format!("{flag} {} is not a file", path.display()));
         }
         let url = issuer.filter(|url| !url.is_empty())?;
         wrong.ensure(url.starts_with("https://"), || {
             format!("--oidc-issuer must start with https://, not {url}")
         });
-        Some(PrivateIssuer {
-            url,
-            ca_file,
-            token_file,
-        })
+        Some(PrivateIssuer { url, ca_file, token_file })
     }
 }

@@ -23,25 +23,16 @@ pub struct QuotaFlags {
     #[arg(long = "quota-subscriptions", env = "MILLRACE_QUOTA_SUBSCRIPTIONS")]
     pub subscriptions: Option<u64>,
     /// Subscriptions per FIFO topic [default: 100].
-    #[arg(
-        long = "quota-fifo-subscriptions",
-        env = "MILLRACE_QUOTA_FIFO_SUBSCRIPTIONS"
-    )]
+    #[arg(long = "quota-fifo-subscriptions", env = "MILLRACE_QUOTA_FIFO_SUBSCRIPTIONS")]
     pub fifo_subscriptions: Option<u64>,
     /// Platform applications per account and region [default: 100000].
-    #[arg(
-        long = "quota-platform-applications",
-        env = "MILLRACE_QUOTA_PLATFORM_APPLICATIONS"
-    )]
+    #[arg(long = "quota-platform-applications", env = "MILLRACE_QUOTA_PLATFORM_APPLICATIONS")]
     pub platform_applications: Option<u64>,
     /// Streams per account and region [default: 20000].
     #[arg(long = "quota-streams", env = "MILLRACE_QUOTA_STREAMS")]
     pub streams: Option<u64>,
     /// On-demand streams per account and region [default: 50].
-    #[arg(
-        long = "quota-on-demand-streams",
-        env = "MILLRACE_QUOTA_ON_DEMAND_STREAMS"
-    )]
+    #[arg(long = "quota-on-demand-streams", env = "MILLRACE_QUOTA_ON_DEMAND_STREAMS")]
     pub on_demand_streams: Option<u64>,
     /// Open shards of provisioned streams per account and region [default: 20000].
     #[arg(long = "quota-shards", env = "MILLRACE_QUOTA_SHARDS")]
@@ -62,28 +53,19 @@ pub struct QuotaFlags {
     #[arg(long = "quota-glue-objects", env = "MILLRACE_QUOTA_GLUE_OBJECTS")]
     pub glue_objects: Option<u64>,
     /// Delivery streams per account and region [default: 5000].
-    #[arg(
-        long = "quota-delivery-streams",
-        env = "MILLRACE_QUOTA_DELIVERY_STREAMS"
-    )]
+    #[arg(long = "quota-delivery-streams", env = "MILLRACE_QUOTA_DELIVERY_STREAMS")]
     pub delivery_streams: Option<u64>,
     /// Lambda functions per account and region [default: 10000].
     #[arg(long = "quota-functions", env = "MILLRACE_QUOTA_FUNCTIONS")]
     pub functions: Option<u64>,
     /// Event source mappings per account and region [default: 10000].
-    #[arg(
-        long = "quota-event-source-mappings",
-        env = "MILLRACE_QUOTA_EVENT_SOURCE_MAPPINGS"
-    )]
+    #[arg(long = "quota-event-source-mappings", env = "MILLRACE_QUOTA_EVENT_SOURCE_MAPPINGS")]
     pub event_source_mappings: Option<u64>,
     /// Log groups per account and region [default: 20000].
     #[arg(long = "quota-log-groups", env = "MILLRACE_QUOTA_LOG_GROUPS")]
     pub log_groups: Option<u64>,
     /// Bytes of function and application code per account and region [default: 80530636800].
-    #[arg(
-        long = "quota-function-code-bytes",
-        env = "MILLRACE_QUOTA_FUNCTION_CODE_BYTES"
-    )]
+    #[arg(long = "quota-function-code-bytes", env = "MILLRACE_QUOTA_FUNCTION_CODE_BYTES")]
     pub function_code_bytes: Option<u64>,
     /// Flink applications per account and region [default: 100].
     #[arg(long = "quota-applications", env = "MILLRACE_QUOTA_APPLICATIONS")]

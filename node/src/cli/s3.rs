@@ -22,21 +22,12 @@ pub struct S3Flags {
     s3_region: Option<String>,
     /// File with the store's ACCESS_KEY_ID:SECRET. It is read at startup [default: the variables
     /// MILLRACE_S3_ACCESS_KEY_ID and MILLRACE_S3_SECRET_ACCESS_KEY].
-    #[arg(
-        long,
-        env = "MILLRACE_S3_CREDENTIALS_FILE",
-        help_heading = "Object store"
-    )]
+    #[arg(long, env = "MILLRACE_S3_CREDENTIALS_FILE", help_heading = "Object store")]
     #[serde(rename = "credentials_file")]
     s3_credentials_file: Option<PathBuf>,
     /// Comma-separated domains for clients that call BUCKET.DOMAIN instead of putting the bucket in
     /// the path [default: only localhost and s3.localhost].
-    #[arg(
-        long,
-        env = "MILLRACE_S3_DOMAIN",
-        value_delimiter = ',',
-        help_heading = "Object store"
-    )]
+    #[arg(long, env = "MILLRACE_S3_DOMAIN", value_delimiter = ',', help_heading = "Object store")]
     #[serde(rename = "domain")]
     s3_domain: Option<Vec<String>>,
 }
@@ -62,11 +53,7 @@ impl S3Flags {
                 RemoteConfig::from_flags("s3", endpoint, region, file).map(StoreConfig::Remote)
             }
         };
-        let domains = self
-            .s3_domain
-            .iter()
-            .flatten()
-            .filter(|domain| !domain.is_empty());
+        let domains = self.s3_domain.iter().flatten().filter(|domain| !domain.is_empty());
         let domains = Vec::from_iter(domains.map(|domain| domain.to_ascii_lowercase()));
         for domain in &domains {
             wrong.ensure(!domain.contains([':', '/']), || {
@@ -74,10 +61,6 @@ impl S3Flags {
             });
         }
         let store = store.map_err(|message| wrong.add(message)).unwrap_or_default();
-        S3Config {
-            store,
-            domains,
-            tier: None,
-        }
+        S3Config { store, domains, tier: None }
     }
 }

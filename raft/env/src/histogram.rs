@@ -32,10 +32,7 @@ impl HistogramSnapshot {
 
 impl<const FIRST: u64, const BUCKETS: usize> Default for Histogram<FIRST, BUCKETS> {
     fn default() -> Self {
-        Histogram {
-            buckets: [const { AtomicU64::new(0) }; BUCKETS],
-            sum: AtomicU64::new(0),
-        }
+        Histogram { buckets: [const { AtomicU64::new(0) }; BUCKETS], sum: AtomicU64::new(0) }
     }
 }
 
@@ -78,10 +75,7 @@ mod tests {
             histogram.count(value);
         }
         let counted = histogram.counted();
-        assert_eq!(
-            counted.buckets,
-            [(10, 3), (20, 2), (40, 2), (80, 2), (u64::MAX, 2)]
-        );
+        assert_eq!(counted.buckets, [(10, 3), (20, 2), (40, 2), (80, 2), (u64::MAX, 2)]);
         assert_eq!((counted.count(), counted.sum), (11, 1_000_305));
     }
 

@@ -52,19 +52,10 @@ struct Bench {
 
 impl Bench {
     fn new(fifo: bool, groups: u64) -> Bench {
-        let mut bench = Bench {
-            machine: Machine::new(MachineKind::Queue),
-            fifo,
-            groups,
-            now: 1,
-            made: 0,
-        };
-        let settings = Configure {
-            version: 1,
-            fifo,
-            retention_ms: 345_600_000,
-            ..Configure::default()
-        };
+        let mut bench =
+            Bench { machine: Machine::new(MachineKind::Queue), fifo, groups, now: 1, made: 0 };
+        let settings =
+            Configure { version: 1, fifo, retention_ms: 345_600_000, ..Configure::default() };
         bench.apply(vec![QueueOp::Configure(settings)]);
         bench
     }
@@ -75,12 +66,7 @@ impl Bench {
         let commands = ops.into_iter().map(|op| {
             self.made += 1;
             let key = [self.made.to_be_bytes(), self.now.to_be_bytes()].concat();
-            QueueCommand {
-                invocation: key.into(),
-                op: Some(op),
-            }
-            .encode_to_vec()
-            .into()
+            QueueCommand { invocation: key.into(), op: Some(op) }.encode_to_vec().into()
         });
         let batch = Batch {
             now_ms: self.now,
@@ -101,16 +87,10 @@ impl Bench {
                 0 => String::new(),
                 groups => format!("group-{}", number % groups),
             },
-            deduplication_id: if self.fifo {
-                format!("dedup-{number}")
-            } else {
-                String::new()
-            },
+            deduplication_id: if self.fifo { format!("dedup-{number}") } else { String::new() },
             ..SendEntry::default()
         };
-        QueueOp::Send(Send {
-            entries: vec![entry],
-        })
+        QueueOp::Send(Send { entries: vec![entry] })
     }
 
     /// Sends `count` messages; the average for one.
@@ -133,11 +113,7 @@ fn speed(fifo: bool, groups: u64) {
     let (mut receiving, mut deleting) = (Duration::ZERO, Duration::ZERO);
     let commands = MEASURED / 10;
     for _ in 0..commands {
-        let receive = Receive {
-            max: 10,
-            visibility_ms: 30_000,
-            ..Receive::default()
-        };
+        let receive = Receive { max: 10, visibility_ms: 30_000, ..Receive::default() };
         let (spent, replies) = bench.apply(vec![QueueOp::Receive(receive)]);
         receiving += spent;
         let receipts = receipts(&replies);
@@ -155,24 +131,18 @@ fn speed(fifo: bool, groups: u64) {
     let rows = bench.machine.take_delta().puts.len();
     println!("  next cut, {rows} rows: {:?}", begin.elapsed());
     let begin = Instant::now();
-    let visible = bench
-        .machine
-        .as_queue()
-        .map(|queue| queue.visible_count(Millis(bench.now)));
+    let visible = bench.machine.as_queue().map(|queue| queue.visible_count(Millis(bench.now)));
     println!("  visible_count {visible:?}: {:?}", begin.elapsed());
 }
 
 fn receipts(replies: &[Reply]) -> Vec<Receipt> {
     let answers = replies.iter().map(Reply::message::<QueueReply>);
-    let answers: Vec<_> = answers
-        .map(|reply| reply.and_then(|reply| reply.answer.as_ref()))
-        .collect();
+    let answers: Vec<_> =
+        answers.map(|reply| reply.and_then(|reply| reply.answer.as_ref())).collect();
     match *answers {
-        [Some(QueueAnswer::Received(received))] => received
-            .messages
-            .iter()
-            .filter_map(|message| message.receipt)
-            .collect(),
+        [Some(QueueAnswer::Received(received))] => {
+            received.messages.iter().filter_map(|message| message.receipt).collect()
+        }
         _ => panic!("{replies:?}"),
     }
 }
@@ -192,12 +162,6 @@ fn memory() {
 
 fn resident_kib() -> u64 {
     let status = fs::read_to_string("/proc/self/status").unwrap_or_default();
-    let line = status
-        .lines()
-        .find(|line| line.starts_with("VmRSS:"))
-        .unwrap_or_default();
-    line.split_whitespace()
-        .nth(1)
-        .and_then(|kib| kib.parse().ok())
-        .unwrap_or(0)
+    let line = status.lines().find(|line| line.starts_with("VmRSS:")).unwrap_or_default();
+    line.split_whitespace().nth(1).and_then(|kib| kib.parse().ok()).unwrap_or(0)
 }

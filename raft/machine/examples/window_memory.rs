@@ -19,11 +19,7 @@ const BATCH: u64 = 1_000;
 
 fn main() {
     let mut machine = Machine::new(MachineKind::Queue);
-    apply(
-        &mut machine,
-        0,
-        [QueueOp::SetLevel(SetLevel { to: 9 })].into_iter(),
-    );
+    apply(&mut machine, 0, [QueueOp::SetLevel(SetLevel { to: 9 })].into_iter());
     let before = resident_bytes();
     let mut remembered = 0;
     for millions in [1, 2, 4] {

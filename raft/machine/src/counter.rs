@@ -129,9 +129,7 @@ impl StateMachine for Counter {
     }
 
     fn adds_bytes(&self, command: &Bytes) -> bool {
-        let op = CounterCommand::decode(command.clone())
-            .ok()
-            .and_then(|command| command.op);
+        let op = CounterCommand::decode(command.clone()).ok().and_then(|command| command.op);
         op.is_some_and(|op| match op {
             CounterOp::Add(_) | CounterOp::SetLevel(_) => false,
         })

@@ -165,9 +165,7 @@ impl MachineKind {
         let key = group.resource.as_ref();
         let resource = key.map_or(ResourceType::Queue, ResourceKey::resource_type);
         let found = KINDS.iter().find(|kind| kind.resources.contains(&resource));
-        found
-            .expect("every type of resource with groups has a kind")
-            .number
+        found.expect("every type of resource with groups has a kind").number
     }
 }
 
@@ -177,9 +175,7 @@ impl TryFrom<u8> for MachineKind {
     fn try_from(number: u8) -> Result<MachineKind, LoadError> {
         let found = KINDS.iter().find(|kind| kind.number as u8 == number);
         found.map(|kind| kind.number).ok_or_else(|| {
-            LoadError::TooNew(format!(
-                "kind {number} of machine, which this version does not know"
-            ))
+            LoadError::TooNew(format!("kind {number} of machine, which this version does not know"))
         })
     }
 }

@@ -47,9 +47,7 @@ impl ParkedMessages {
 
     /// The number neither in flight nor delayed.
     pub fn visible(&self) -> u64 {
-        self.count
-            .saturating_sub(self.in_flight)
-            .saturating_sub(self.delayed)
+        self.count.saturating_sub(self.in_flight).saturating_sub(self.delayed)
     }
 
     /// When the first invisible message becomes visible. After that, only the open group knows how

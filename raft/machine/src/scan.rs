@@ -34,13 +34,7 @@ pub struct ScanCursor {
 impl ScanCursor {
     /// A cursor over numbered tables with these ends.
     pub(crate) fn of(ends: Vec<u64>) -> ScanCursor {
-        ScanCursor {
-            table: 0,
-            next: 0,
-            ends,
-            named: None,
-            is_slice: false,
-        }
+        ScanCursor { table: 0, next: 0, ends, named: None, is_slice: false }
     }
 
     /// Moves to a position. From there all current rows are read, whether cut or not.

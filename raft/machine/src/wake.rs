@@ -72,9 +72,7 @@ mod tests {
     }
 
     fn create(name: &str, attributes: &[(&str, &str)]) -> CatalogOp {
-        let attributes = attributes
-            .iter()
-            .map(|(key, value)| ((*key).into(), (*value).into()));
+        let attributes = attributes.iter().map(|(key, value)| ((*key).into(), (*value).into()));
         CatalogOp::CreateResource(CreateResource {
             key: Some(key(name)),
             complete: attributes.collect(),
@@ -85,10 +83,7 @@ mod tests {
     }
 
     fn wakes(catalog: &mut Machine, op: CatalogOp) -> BTreeSet<Wake> {
-        let command = CatalogCommand {
-            invocation: Bytes::new(),
-            op: Some(op),
-        };
+        let command = CatalogCommand { invocation: Bytes::new(), op: Some(op) };
         catalog.apply(&Batch {
             now_ms: 1_000,
             commands: vec![command.encode_to_vec().into()],
@@ -100,10 +95,7 @@ mod tests {
     #[test]
     fn the_catalog_wakes_the_leaders_of_groups_that_are_to_change() {
         let mut catalog = Machine::new(MachineKind::Catalog);
-        let node = NodeRecord {
-            node_id: 1,
-            ..NodeRecord::default()
-        };
+        let node = NodeRecord { node_id: 1, ..NodeRecord::default() };
         let none = BTreeSet::new();
         assert_eq!(wakes(&mut catalog, CatalogOp::RegisterNode(node)), none);
         let placed = |groups: [u64; 2]| groups.map(|id| Wake::Placement(GroupId(id))).into();

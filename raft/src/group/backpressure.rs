@@ -188,9 +188,7 @@ impl Backpressure {
         };
         let keeps_up = |node: NodeId| match replication.as_ref().and_then(|all| all.get(&node)) {
             Some(matched) if node != self.peers.me() => {
-                self.laggards
-                    .lock()
-                    .keeps_up(node, term, matched.next_index(), end)
+                self.laggards.lock().keeps_up(node, term, matched.next_index(), end)
             }
             _ => true,
         };
@@ -285,20 +283,14 @@ impl CatchUp {
 
     /// The same catch-up with a snapshot in place of entries.
     fn by_snapshot(self) -> CatchUp {
-        CatchUp {
-            bytes: self.leader_bytes,
-            ..self
-        }
+        CatchUp { bytes: self.leader_bytes, ..self }
     }
 
     /// The least that a snapshot takes if the follower keeps its payloads. The follower learns the
     /// real size, and checks it (`snapshot/room.rs`).
     fn only_lacking(self) -> CatchUp {
         let grown = self.leader_bytes.saturating_sub(self.follower_bytes.unwrap_or(0));
-        CatchUp {
-            bytes: grown.max(UNCHECKED_BYTES).min(self.leader_bytes),
-            ..self
-        }
+        CatchUp { bytes: grown.max(UNCHECKED_BYTES).min(self.leader_bytes), ..self }
     }
 
     /// Whether the entries have to wait, but a snapshot would not.
@@ -356,29 +348,12 @@ mod tests {
 
     #[test]
     fn a_small_state_replaces_entries_that_do_not_fit() {
-        let purged = CatchUp {
-            bytes: 5_000,
-            leader_bytes: 50,
-            ..BEHIND
-        };
+        let purged = CatchUp { bytes: 5_000, leader_bytes: 50, ..BEHIND };
         assert!(purged.needs_snapshot());
-        let fits = CatchUp {
-            bytes: 50,
-            ..purged
-        };
-        let large = CatchUp {
-            leader_bytes: 51,
-            ..purged
-        };
-        let grows = CatchUp {
-            follower_bytes: Some(10),
-            ..purged
-        };
-        let no_space = CatchUp {
-            leader_bytes: 0,
-            free_bytes: 0,
-            ..purged
-        };
+        let fits = CatchUp { bytes: 50, ..purged };
+        let large = CatchUp { leader_bytes: 51, ..purged };
+        let grows = CatchUp { follower_bytes: Some(10), ..purged };
+        let no_space = CatchUp { leader_bytes: 0, free_bytes: 0, ..purged };
         for other in [fits, large, grows, no_space] {
             assert!(!other.needs_snapshot());
         }
@@ -393,33 +368,17 @@ mod tests {
             ..BEHIND
         };
         assert!(!idle.waits());
-        let far = CatchUp {
-            bytes: idle.bytes + 1,
-            ..idle
-        };
+        let far = CatchUp { bytes: idle.bytes + 1, ..idle };
         assert!(far.waits() && far.needs_snapshot());
     }
 
     #[test]
     fn a_full_follower_gets_what_fits_if_it_is_needed_or_shrinks() {
         assert!(BEHIND.waits());
-        let needed = CatchUp {
-            is_spared: false,
-            ..BEHIND
-        };
-        let shrinks = CatchUp {
-            leader_bytes: 999,
-            ..BEHIND
-        };
-        let unknown = CatchUp {
-            follower_bytes: None,
-            ..BEHIND
-        };
-        let empty = CatchUp {
-            leader_bytes: 0,
-            follower_bytes: Some(0),
-            ..BEHIND
-        };
+        let needed = CatchUp { is_spared: false, ..BEHIND };
+        let shrinks = CatchUp { leader_bytes: 999, ..BEHIND };
+        let unknown = CatchUp { follower_bytes: None, ..BEHIND };
+        let empty = CatchUp { leader_bytes: 0, follower_bytes: Some(0), ..BEHIND };
         for sent in [needed, shrinks, unknown, empty] {
             assert!(!sent.waits());
             assert!(CatchUp { bytes: 51, ..sent }.waits());

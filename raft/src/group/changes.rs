@@ -57,12 +57,7 @@ pub(super) async fn changes(
         (Unwritten::copy(&delta), delta)
     };
     let (copy, delta) = io.run(gather).await?;
-    Ok(Changes {
-        meta,
-        level,
-        delta,
-        copy,
-    })
+    Ok(Changes { meta, level, delta, copy })
 }
 
 /// Changes from before the last cut that no checkpoint has.

@@ -39,11 +39,7 @@ pub(crate) struct DirtyFlag {
 impl DirtyFlag {
     pub(super) fn new(group: GroupId, all: DirtyGroups) -> Arc<DirtyFlag> {
         let is_noted = AtomicBool::new(false);
-        Arc::new(DirtyFlag {
-            group,
-            is_noted,
-            all,
-        })
+        Arc::new(DirtyFlag { group, is_noted, all })
     }
 
     /// Sets the flag. Call it after the change.

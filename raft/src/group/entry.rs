@@ -141,10 +141,7 @@ pub fn encode_entry(entry: &Entry) -> Bytes {
             PayloadRecord::Membership(MembershipRecord::from(membership))
         }
     };
-    let record = EntryRecord {
-        payload: Some(payload),
-        ..head(&entry.log_id)
-    };
+    let record = EntryRecord { payload: Some(payload), ..head(&entry.log_id) };
     Bytes::from(record.encode_to_vec())
 }
 
@@ -153,10 +150,7 @@ fn encode_normal(log_id: &LogId, payload: &Payload) -> Bytes {
     if let Some(encoded) = payload.entry(log_id) {
         return encoded;
     }
-    let tail = EntryRecord {
-        level: payload.level.0,
-        ..EntryRecord::default()
-    };
+    let tail = EntryRecord { level: payload.level.0, ..EntryRecord::default() };
     let mut buffer = BytesMut::from(head(log_id).encode_to_vec().as_slice());
     buffer.extend_from_slice(&[NORMAL_KEY]);
     payload.write(&mut buffer);
@@ -330,11 +324,7 @@ mod tests {
         let batch = Batch {
             now_ms: 5,
             seed: 6,
-            commands: vec![
-                Bytes::from(vec![7; 1_000]),
-                Bytes::new(),
-                Bytes::from_static(b"x"),
-            ],
+            commands: vec![Bytes::from(vec![7; 1_000]), Bytes::new(), Bytes::from_static(b"x")],
             remember_bytes: 0,
         };
         for level in [Level::ZERO, Level::LATEST] {
@@ -370,10 +360,7 @@ mod tests {
 
     #[test]
     fn newer_versions_and_nonsense_are_rejected() {
-        let newer = EntryRecord {
-            version: 3,
-            ..EntryRecord::default()
-        };
+        let newer = EntryRecord { version: 3, ..EntryRecord::default() };
         let rejected = decode_entry(Bytes::from(newer.encode_to_vec())).unwrap_err();
         assert!(rejected.to_string().contains("version 3"), "{rejected}");
         assert!(decode_entry(Bytes::from_static(b"\xff\xff")).is_err());

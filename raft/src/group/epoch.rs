@@ -173,10 +173,7 @@ pub(crate) async fn on_disk(deps: &GroupDeps, id: GroupId) -> io::Result<Option<
         return Ok(None);
     };
     let vote = log.read_vote().await?.map_or(0, |vote| vote.leader_id.term);
-    Ok(Some(OnDisk {
-        last: (last.index, *last.leader_id),
-        vote,
-    }))
+    Ok(Some(OnDisk { last: (last.index, *last.leader_id), vote }))
 }
 
 /// Durably starts an epoch with this closed replica as the only member. Safe to retry. It loads the
@@ -211,21 +208,14 @@ pub(crate) async fn begin(
         }
         let mut last = had.last.0;
         if let Some(applied) = applied {
-            cut_contradiction(&mut log, &applied)
-                .await
-                .map_err(io::Error::other)?;
+            cut_contradiction(&mut log, &applied).await.map_err(io::Error::other)?;
             if applied.index > last {
                 log.purge(applied).await?;
             }
-            last = log
-                .get_log_state()
-                .await?
-                .last_log_id
-                .map_or(last, |last| last.index);
+            last = log.get_log_state().await?.last_log_id.map_or(last, |last| last.index);
             last = last.max(applied.index);
         }
-        log.blocking_append([first_entry([me].into(), epoch, last + 1)])
-            .await?;
+        log.blocking_append([first_entry([me].into(), epoch, last + 1)]).await?;
     }
     // After the entry: a log without it must not seem to be of the new epoch.
     save_first_vote(&mut log, me, epoch).await?;
@@ -256,8 +246,7 @@ pub(crate) async fn begin_restored(
         log.purge(applied).await?;
         last = applied.index;
     }
-    log.blocking_append([first_entry(voters, epoch, last + 1)])
-        .await?;
+    log.blocking_append([first_entry(voters, epoch, last + 1)]).await?;
     save_first_vote(&mut log, deps.peers.me(), epoch).await
 }
 
@@ -278,16 +267,9 @@ pub(super) async fn finish(
 }
 
 async fn save_first_vote(log: &mut LogStore, me: NodeId, epoch: u64) -> io::Result<()> {
-    let leader_id = LeaderId {
-        term: first_term(epoch),
-        voted_for: me,
-    };
+    let leader_id = LeaderId { term: first_term(epoch), voted_for: me };
     let committed = false;
-    log.save_vote(&Vote {
-        leader_id,
-        committed,
-    })
-    .await
+    log.save_vote(&Vote { leader_id, committed }).await
 }
 
 fn nothing(id: GroupId, what: &str) -> io::Error {

@@ -90,10 +90,7 @@ mod tests {
     const MAX: u64 = REMEMBERED_BYTES_MAX;
 
     fn window(group: u64, bytes: u64, forgotten_early: u64) -> (GroupId, WindowStats) {
-        let window = WindowStats {
-            bytes,
-            forgotten_early,
-        };
+        let window = WindowStats { bytes, forgotten_early };
         (GroupId(group), window)
     }
 

@@ -57,10 +57,7 @@ impl LeaderLease {
     pub(super) fn record(&self, term: u64, follower: NodeId, sent: Duration) {
         let mut known = self.0.lock();
         if term > known.term {
-            *known = Acknowledged {
-                term,
-                ..Acknowledged::default()
-            };
+            *known = Acknowledged { term, ..Acknowledged::default() };
         }
         if term == known.term {
             let latest = known.sent.entry(follower).or_default();
@@ -86,18 +83,13 @@ impl LeaderLease {
     /// Drops the grant of one follower, or of all.
     pub(super) fn forget_grants(&self, of: Option<NodeId>) {
         let mut known = self.0.lock();
-        known
-            .granted
-            .retain(|follower, _| of.is_some_and(|of| of != *follower));
+        known.granted.retain(|follower, _| of.is_some_and(|of| of != *follower));
     }
 
     /// Drops the grants of followers that know of fewer committed entries. The others sustain the
     /// lease.
     pub(super) fn forget_grants_before(&self, committed: u64) {
-        self.0
-            .lock()
-            .granted
-            .retain(|_, granted| granted.committed >= committed);
+        self.0.lock().granted.retain(|_, granted| granted.committed >= committed);
     }
 
     /// Records that a follower has everything up to `index`.
@@ -185,20 +177,10 @@ mod tests {
         let acks = LeaderLease::default();
         for (node, committed) in [(2, 4), (3, 5)] {
             acks.record(3, NodeId(node), at(10));
-            acks.record_grant(
-                3,
-                NodeId(node),
-                Granted {
-                    epoch: 8,
-                    committed,
-                },
-            );
+            acks.record_grant(3, NodeId(node), Granted { epoch: 8, committed });
         }
         acks.forget_grants_before(5);
-        assert_eq!(
-            [2, 3].map(|node| acks.granted(3, NodeId(node)).is_some()),
-            [false, true]
-        );
+        assert_eq!([2, 3].map(|node| acks.granted(3, NodeId(node)).is_some()), [false, true]);
     }
 
     #[test]
@@ -207,10 +189,7 @@ mod tests {
         let of_epoch = |epoch| move |_, granted| (granted == epoch).then_some(at(70));
         let since = |epoch| acks.followed_since(3, ME, &[set(&[1, 2, 3])], NOW, of_epoch(epoch));
         acks.record(3, NodeId(2), at(10));
-        let granted = |epoch| Granted {
-            epoch,
-            committed: 5,
-        };
+        let granted = |epoch| Granted { epoch, committed: 5 };
         acks.record_grant(3, NodeId(2), granted(8));
         assert_eq!((since(8), since(9)), (Some(at(70)), Some(at(10))));
         acks.record_grant(2, NodeId(2), granted(9));

@@ -38,11 +38,7 @@ impl LogStore {
     /// Wraps a group's part of the write-ahead log. What is not in memory any more is read through
     /// `io`.
     pub fn new(log: GroupLog, io: Io) -> LogStore {
-        LogStore {
-            log,
-            io,
-            probe: None,
-        }
+        LogStore { log, io, probe: None }
     }
 
     /// Attaches a probe.

@@ -56,11 +56,7 @@ impl Group {
             return Ok(());
         }
         self.replica.note_role(!self.leadership().leads);
-        self.raft
-            .trigger()
-            .snapshot()
-            .await
-            .map_err(|_| ProposeError::Stopped)
+        self.raft.trigger().snapshot().await.map_err(|_| ProposeError::Stopped)
     }
 
     /// Frees the memory of entries that are applied here and, on a leader, that all followers have.
@@ -104,11 +100,7 @@ impl Group {
         // A replica starts with a state that is ahead of its checkpoint, and openraft takes that
         // state for a snapshot. Only what is durable counts here.
         let last = first.0 - 1;
-        self.raft
-            .trigger()
-            .purge_log(last)
-            .await
-            .map_err(|_| ProposeError::Stopped)
+        self.raft.trigger().purge_log(last).await.map_err(|_| ProposeError::Stopped)
     }
 
     /// Whether [`Group::limit_log`] has nothing to do until the next update, short of pressure.
@@ -174,8 +166,7 @@ impl Group {
                 }
                 _ => 0,
             };
-            self.purge_checkpointed(keep_bytes, pressure == Pressure::Critical)
-                .await?;
+            self.purge_checkpointed(keep_bytes, pressure == Pressure::Critical).await?;
             return self.checkpoint().await;
         }
         if self.wants_checkpoint() {
@@ -183,10 +174,7 @@ impl Group {
         }
         let mut keep_bytes = KEPT_BYTES_MAX.min(checkpoint_bytes);
         let mut checkpoint_bytes = checkpoint_bytes;
-        if matches!(
-            self.kind,
-            MachineKind::Shard | MachineKind::Series | MachineKind::Video
-        ) {
+        if matches!(self.kind, MachineKind::Shard | MachineKind::Series | MachineKind::Video) {
             // A follower that misses the log needs a snapshot. Early checkpoints must not make the
             // log shorter.
             keep_bytes = keep_bytes.max(checkpoint_bytes / 2);

@@ -33,10 +33,7 @@ pub(super) struct Repair {
 
 impl Repair {
     pub(super) fn new(reversions: Reversions) -> Repair {
-        Repair {
-            raft: Mutex::default(),
-            reversions,
-        }
+        Repair { raft: Mutex::default(), reversions }
     }
 
     /// The replica is open.

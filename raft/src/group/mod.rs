@@ -309,11 +309,7 @@ pub enum Fault {
 
 impl Fault {
     fn task_ended(reason: &str) -> Fault {
-        Fault::Broken(Broken {
-            cause: Cause::Entry,
-            index: None,
-            reason: reason.to_owned(),
-        })
+        Fault::Broken(Broken { cause: Cause::Entry, index: None, reason: reason.to_owned() })
     }
 }
 
@@ -353,8 +349,5 @@ pub fn propose_error_to(error: &ProposeError) -> pb::ProposeError {
         // Only older nodes forward such a command. This reason keeps them from retrying.
         ProposeError::TooLarge => (Reason::Unintelligible, 0),
     };
-    pb::ProposeError {
-        reason: reason.into(),
-        leader,
-    }
+    pb::ProposeError { reason: reason.into(), leader }
 }

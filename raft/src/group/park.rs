@@ -137,17 +137,13 @@ impl Group {
         self.shutdown().await;
         let applied = self.replica.view(|state| state.applied);
         let is_last = |index: LogIndex| index.0 == last.index;
-        let end = self
-            .log
-            .last_index()
-            .or_else(|| self.log.purged().map(|(last, _)| last));
+        let end = self.log.last_index().or_else(|| self.log.purged().map(|(last, _)| last));
         let last = log_id(last.term, last.index);
         if !end.is_some_and(is_last) || applied != Some(last) {
             return Ok(false);
         }
         self.drop_state();
-        self.log
-            .purge(LogIndex(last.index), encode_parked(&last, messages, locks))?;
+        self.log.purge(LogIndex(last.index), encode_parked(&last, messages, locks))?;
         Ok(true)
     }
 }
@@ -156,9 +152,6 @@ impl Group {
 pub(crate) fn last_parked(log: &GroupLog) -> Option<(LastEntry, ParkedMessages)> {
     let (_, last) = log.purged().filter(|_| log.range().is_empty())?;
     let (last, kept) = decode_parked(last)?;
-    let last = LastEntry {
-        index: last.index,
-        term: *last.leader_id,
-    };
+    let last = LastEntry { index: last.index, term: *last.leader_id };
     Some((last, kept))
 }

@@ -44,9 +44,7 @@ impl Group {
         let row = row.ok_or_else(|| Status::out_of_range("this replica lacks the payload"))?;
         let record = self.deps.env.io.run(move || row.record()).await?;
         let record = record.map_err(|error| Status::data_loss(error.to_string()))?;
-        Ok(pb::PayloadReply {
-            record: record.into(),
-        })
+        Ok(pb::PayloadReply { record: record.into() })
     }
 
     /// Asks all members for a payload's record. This one may still have it in memory.
@@ -60,11 +58,7 @@ impl Group {
             let reply = reply.unwrap_or_else(|_| Err(Status::deadline_exceeded("no answer")));
             (node, reply.map(|reply| reply.record))
         };
-        voters
-            .into_iter()
-            .chain(learners)
-            .map(ask)
-            .collect::<FuturesUnordered<_>>()
+        voters.into_iter().chain(learners).map(ask).collect::<FuturesUnordered<_>>()
     }
 
     async fn fetch_payload(&self, node: NodeId, number: u64) -> Result<pb::PayloadReply, Status> {
@@ -79,33 +73,18 @@ impl Group {
         if node == self.me {
             return self.serve_payload(request).await;
         }
-        Connection::to(&self.deps.peers, node)
-            .await?
-            .read_payload(request)
-            .await
+        Connection::to(&self.deps.peers, node).await?.read_payload(request).await
     }
 
     fn applied_epoch(&self) -> u64 {
-        epoch::of_term(
-            self.replica
-                .view(|state| state.applied.map_or(0, |id| *id.leader_id)),
-        )
+        epoch::of_term(self.replica.view(|state| state.applied.map_or(0, |id| *id.leader_id)))
     }
 }
 
 fn find(machine: &Machine, number: u64) -> Option<MessageRow> {
     let key = numbered_key(tables::MESSAGES, number);
-    let mut rows = (1..=TABLES_MAX).flat_map(|table| {
-        machine
-            .slice(
-                Position {
-                    table,
-                    next: number,
-                },
-                1,
-            )
-            .0
-    });
+    let mut rows =
+        (1..=TABLES_MAX).flat_map(|table| machine.slice(Position { table, next: number }, 1).0);
     match rows.find(|row| row.key == key)?.value {
         RowValue::Message(row) => Some(row),
         RowValue::Encoded(value) => MessageRow::from_encoded(value).ok(),

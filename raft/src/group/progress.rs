@@ -28,9 +28,7 @@ impl Group {
     /// [`ProposeError::Stopped`] if the replica stops before.
     pub async fn wait_applied(&self, index: u64) -> Result<(), ProposeError> {
         let mut applied = self.replica.applied();
-        let reached = applied
-            .wait_for(|now| *now >= index || self.replica.has_ended())
-            .await;
+        let reached = applied.wait_for(|now| *now >= index || self.replica.has_ended()).await;
         match reached {
             Ok(now) if *now >= index => Ok(()),
             _ => Err(ProposeError::Stopped),
@@ -104,9 +102,7 @@ impl Group {
         let followers = others.map(|(node, matched)| Follower {
             node: *node,
             votes: voters.contains(node),
-            lag: matched
-                .as_ref()
-                .map(|matched| last.saturating_sub(matched.index + 1)),
+            lag: matched.as_ref().map(|matched| last.saturating_sub(matched.index + 1)),
             heard: heard(*node),
         });
         followers.collect()

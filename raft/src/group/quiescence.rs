@@ -65,11 +65,7 @@ impl Group {
         };
         // A replica does not campaign for one lease after a heartbeat. From now on it will not.
         let passed = self.deps.env.uptime.uptime().saturating_sub(heartbeat.come);
-        let to = GrantedTo {
-            leader: leader.voted_for,
-            term: leader.term,
-            epoch,
-        };
+        let to = GrantedTo { leader: leader.voted_for, term: leader.term, epoch };
         let has_pledged = passed < self.lease && self.grant.make(heartbeat.mark, to);
         if has_pledged { epoch } else { 0 }
     }
@@ -198,11 +194,8 @@ impl Group {
     /// The number of replicas that should campaign before this one. Staggering avoids split votes.
     pub(crate) fn campaign_rank(&self) -> usize {
         let leader = self.leadership().leader;
-        let line: Vec<NodeId> = self
-            .raft
-            .voter_ids()
-            .filter(|node| Some(*node) != leader)
-            .collect();
+        let line: Vec<NodeId> =
+            self.raft.voter_ids().filter(|node| Some(*node) != leader).collect();
         let Some(own) = line.iter().position(|node| *node == self.me) else {
             return line.len();
         };

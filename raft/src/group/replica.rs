@@ -57,10 +57,7 @@ pub(super) struct State {
 
 impl State {
     pub(super) fn meta(&self) -> SnapshotMeta {
-        SnapshotMeta {
-            last_log_id: self.applied,
-            last_membership: self.membership.clone(),
-        }
+        SnapshotMeta { last_log_id: self.applied, last_membership: self.membership.clone() }
     }
 }
 
@@ -190,8 +187,7 @@ impl Replica {
     /// Publishes the applied index. Call it after [`Replica::update`], outside the lock.
     pub(super) fn announce(&self) {
         let now = self.view(|s| next_index(&s.applied));
-        self.applied
-            .send_if_modified(|known| std::mem::replace(known, now) != now);
+        self.applied.send_if_modified(|known| std::mem::replace(known, now) != now);
     }
 
     /// Whether nothing will be applied any more.
@@ -245,11 +241,7 @@ impl Replica {
     /// state is dropped, and readers see an empty machine. The catalog's state stays, because an
     /// empty one would deny every queue; its node restarts instead.
     pub(in crate::group) fn break_off(&self, cause: Cause, index: Option<u64>, reason: &str) {
-        let broken = Broken {
-            cause,
-            index,
-            reason: reason.to_owned(),
-        };
+        let broken = Broken { cause, index, reason: reason.to_owned() };
         if self.broken.set(broken).is_ok() {
             tracing::error!(index, reason, "a replica's state machine has failed");
         }
@@ -299,9 +291,7 @@ impl Replica {
 
     /// Whether a checkpoint may be tried.
     pub(in crate::group) fn may_have_space(&self) -> bool {
-        self.no_space_until
-            .lock()
-            .is_none_or(|until| Instant::now() >= until)
+        self.no_space_until.lock().is_none_or(|until| Instant::now() >= until)
     }
 
     /// Notes this node's role, before it asks for a checkpoint.
@@ -328,8 +318,7 @@ impl Replica {
     pub(in crate::group) fn set_checkpointed(&self, meta: &SnapshotMeta) {
         *self.unwritten.lock() = Unwritten::Nothing;
         self.no_space_times.store(0, Ordering::Relaxed);
-        self.checkpointed
-            .fetch_max(next_index(&meta.last_log_id), Ordering::Relaxed);
+        self.checkpointed.fetch_max(next_index(&meta.last_log_id), Ordering::Relaxed);
     }
 }
 

@@ -78,11 +78,7 @@ impl Group {
         }
         let previous = request.prev_log_id;
         let last = request.entries.last().map(|e| e.log_id).or(previous);
-        let response = self
-            .raft
-            .append_entries(request)
-            .await
-            .map_err(io::Error::other)?;
+        let response = self.raft.append_entries(request).await.map_err(io::Error::other)?;
         let result = response.into_stream_result(previous, last);
         if !matches!(result, Err(StreamAppendError::HigherVote(_))) {
             self.note_leader();
@@ -141,14 +137,8 @@ impl Group {
             return Ok(Body::TransferReply(pb::TransferReply { accepted: false }));
         };
         self.await_successor();
-        let outcome = self
-            .raft
-            .handle_transfer_leader(request)
-            .await
-            .map_err(io::Error::other)?;
-        Ok(Body::TransferReply(pb::TransferReply {
-            accepted: outcome.is_ok(),
-        }))
+        let outcome = self.raft.handle_transfer_leader(request).await.map_err(io::Error::other)?;
+        Ok(Body::TransferReply(pb::TransferReply { accepted: outcome.is_ok() }))
     }
 
     /// The index up to which a reader must have applied, if this replica leads.

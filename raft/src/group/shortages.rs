@@ -39,10 +39,7 @@ pub struct FreeSpace {
 
 impl FreeSpace {
     /// A node that reports nothing is taken to have room.
-    pub const UNKNOWN: FreeSpace = FreeSpace {
-        bytes: u64::MAX,
-        video_bytes: u64::MAX,
-    };
+    pub const UNKNOWN: FreeSpace = FreeSpace { bytes: u64::MAX, video_bytes: u64::MAX };
 
     /// The bytes for a video stream, or for another group.
     pub fn bytes_for(self, is_video: bool) -> u64 {
@@ -102,12 +99,7 @@ impl Shortages {
 
     /// A node's free space at its last report.
     pub fn free(&self, node: NodeId) -> FreeSpace {
-        self.0
-            .free
-            .read()
-            .get(&node)
-            .copied()
-            .unwrap_or(FreeSpace::UNKNOWN)
+        self.0.free.read().get(&node).copied().unwrap_or(FreeSpace::UNKNOWN)
     }
 
     /// Sets the bytes that a snapshot may add to this node's disk.
@@ -166,13 +158,7 @@ mod tests {
         let shortages = Shortages::default();
         let (one, two) = (NodeId(1), NodeId(2));
         shortages.report(one, Some(Shortage::Largest([GroupId(7)].into())));
-        shortages.report(
-            two,
-            Some(Shortage::Full {
-                free_bytes: 9,
-                only_memory: false,
-            }),
-        );
+        shortages.report(two, Some(Shortage::Full { free_bytes: 9, only_memory: false }));
         assert!(shortages.stops(one, GroupId(7)) && !shortages.stops(one, GroupId(8)));
         assert!(shortages.stops(two, GroupId(8)));
         assert!(!shortages.is_full(one) && shortages.is_full(two));

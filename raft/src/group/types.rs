@@ -83,10 +83,7 @@ impl Payload {
     /// The bytes of the entry with this log id, if it was read from them.
     pub(super) fn entry(&self, log_id: &LogId) -> Option<Bytes> {
         match &self.batch {
-            Form::Encoded {
-                entry: Some((of, entry)),
-                ..
-            } => (of == log_id).then(|| entry.clone()),
+            Form::Encoded { entry: Some((of, entry)), .. } => (of == log_id).then(|| entry.clone()),
             _ => None,
         }
     }
@@ -161,8 +158,5 @@ pub type SnapshotMeta = openraft::alias::SnapshotMetaOf<TypeConfig>;
 /// The log id of a term's entry.
 pub fn log_id(term: u64, index: u64) -> LogId {
     // The node does not count: a term has one leader.
-    LogId {
-        leader_id: LeaderId::new_committed(term, NodeId(0)),
-        index,
-    }
+    LogId { leader_id: LeaderId::new_committed(term, NodeId(0)), index }
 }

@@ -32,11 +32,7 @@ pub(super) struct Flag {
 impl Updated {
     /// The flag for a replica of `group`.
     pub(super) fn flag(&self, group: GroupId) -> Arc<Flag> {
-        Arc::new(Flag {
-            group,
-            is_raised: AtomicBool::new(false),
-            node: Arc::downgrade(&self.0),
-        })
+        Arc::new(Flag { group, is_raised: AtomicBool::new(false), node: Arc::downgrade(&self.0) })
     }
 
     /// A set that gets all further updates, until it is dropped.
@@ -56,10 +52,7 @@ impl Updated {
         }
         workers.retain(|unseen| {
             let groups = raised.iter().map(|flag| flag.group);
-            unseen
-                .upgrade()
-                .map(|unseen| unseen.lock().extend(groups))
-                .is_some()
+            unseen.upgrade().map(|unseen| unseen.lock().extend(groups)).is_some()
         });
     }
 }

@@ -22,21 +22,12 @@ pub(crate) fn vote_to(vote: &Vote) -> pb::Vote {
 
 pub(crate) fn vote_from(vote: Option<pb::Vote>) -> io::Result<Vote> {
     let vote = vote.ok_or_else(|| malformed("vote"))?;
-    let leader_id = LeaderId {
-        term: vote.term,
-        voted_for: NodeId(vote.node),
-    };
-    Ok(Vote {
-        leader_id,
-        committed: vote.committed,
-    })
+    let leader_id = LeaderId { term: vote.term, voted_for: NodeId(vote.node) };
+    Ok(Vote { leader_id, committed: vote.committed })
 }
 
 pub(crate) fn log_id_to(id: &LogId) -> pb::LogId {
-    pb::LogId {
-        term: *id.leader_id,
-        index: id.index,
-    }
+    pb::LogId { term: *id.leader_id, index: id.index }
 }
 
 pub(crate) fn log_id_from(id: pb::LogId) -> LogId {
@@ -61,11 +52,7 @@ pub(crate) fn append_from(append: pb::Append) -> io::Result<AppendEntriesRequest
         vote: vote_from(append.vote)?,
         prev_log_id: append.previous.map(log_id_from),
         leader_commit: append.committed.map(log_id_from),
-        entries: append
-            .entries
-            .into_iter()
-            .map(decode_entry)
-            .collect::<Result<_, _>>()?,
+        entries: append.entries.into_iter().map(decode_entry).collect::<Result<_, _>>()?,
     })
 }
 
@@ -81,14 +68,7 @@ pub(crate) fn append_reply_to(
         Err(StreamAppendError::Conflict(at)) => (Kind::Conflict, Some(log_id_to(at)), None),
         Err(StreamAppendError::HigherVote(vote)) => (Kind::HigherVote, None, Some(vote_to(vote))),
     };
-    pb::AppendReply {
-        kind: kind.into(),
-        log_id,
-        vote,
-        epoch,
-        deferrable,
-        bytes_if_full: None,
-    }
+    pb::AppendReply { kind: kind.into(), log_id, vote, epoch, deferrable, bytes_if_full: None }
 }
 
 pub(crate) fn append_reply_from(
@@ -128,11 +108,7 @@ pub(crate) fn ballot_reply_to(response: &VoteResponse<TypeConfig>) -> pb::Ballot
 }
 
 pub(crate) fn ballot_reply_from(reply: pb::BallotReply) -> io::Result<VoteResponse<TypeConfig>> {
-    Ok(VoteResponse::new(
-        vote_from(reply.vote)?,
-        reply.last.map(log_id_from),
-        reply.granted,
-    ))
+    Ok(VoteResponse::new(vote_from(reply.vote)?, reply.last.map(log_id_from), reply.granted))
 }
 
 pub(crate) fn transfer_to(request: &TransferLeaderRequest<TypeConfig>) -> pb::Transfer {
@@ -147,11 +123,7 @@ pub(crate) fn transfer_from(
     transfer: pb::Transfer,
 ) -> io::Result<TransferLeaderRequest<TypeConfig>> {
     let last = transfer.last.map(log_id_from);
-    Ok(TransferLeaderRequest::new(
-        vote_from(transfer.from)?,
-        NodeId(transfer.to),
-        last,
-    ))
+    Ok(TransferLeaderRequest::new(vote_from(transfer.from)?, NodeId(transfer.to), last))
 }
 
 /// Encodes the header of a checkpoint or snapshot: applied index, membership and feature level.
@@ -166,9 +138,7 @@ pub(crate) fn header_to(meta: &super::types::SnapshotMeta, level: Level) -> Byte
         configs: membership
             .get_joint_config()
             .iter()
-            .map(|config| Config {
-                voters: config.iter().map(|n| n.0).collect(),
-            })
+            .map(|config| Config { voters: config.iter().map(|n| n.0).collect() })
             .collect(),
         nodes: membership.nodes().map(|(id, _)| id.0).collect(),
     }
@@ -197,16 +167,10 @@ pub(crate) fn header_from(
     }
     let level = Level(header.level);
     LevelError::check(level, known, || "the state of a group".to_owned())?;
-    let configs: Vec<std::collections::BTreeSet<NodeId>> = header
-        .configs
-        .into_iter()
-        .map(|c| c.voters.into_iter().map(NodeId).collect())
-        .collect();
-    let nodes: std::collections::BTreeMap<NodeId, openraft::EmptyNode> = header
-        .nodes
-        .into_iter()
-        .map(|n| (NodeId(n), openraft::EmptyNode {}))
-        .collect();
+    let configs: Vec<std::collections::BTreeSet<NodeId>> =
+        header.configs.into_iter().map(|c| c.voters.into_iter().map(NodeId).collect()).collect();
+    let nodes: std::collections::BTreeMap<NodeId, openraft::EmptyNode> =
+        header.nodes.into_iter().map(|n| (NodeId(n), openraft::EmptyNode {})).collect();
     let membership = if configs.is_empty() {
         super::types::Membership::default()
     } else {
@@ -249,8 +213,5 @@ struct Config {
 }
 
 fn malformed(what: &str) -> io::Error {
-    io::Error::new(
-        io::ErrorKind::InvalidData,
-        format!("malformed {what} from a peer"),
-    )
+    io::Error::new(io::ErrorKind::InvalidData, format!("malformed {what} from a peer"))
 }

@@ -30,10 +30,7 @@ impl Groups {
     pub fn service(self: &Arc<Self>, id: GroupId) -> Arc<dyn ReplicaService> {
         match self.get(id) {
             Some(group) => group,
-            None => Arc::new(ClosedReplica {
-                groups: self.clone(),
-                id,
-            }),
+            None => Arc::new(ClosedReplica { groups: self.clone(), id }),
         }
     }
 }

@@ -111,9 +111,7 @@ impl EvictedLogs {
         let (disk, directory, place) = (self.disk.clone(), self.directory.clone(), self.path(id));
         let cipher = self.cipher.clone();
         *self.paused_until.lock() = Some(now + PAUSE);
-        self.io
-            .run(move || write(&*disk, &cipher, &directory, &place, &log))
-            .await??;
+        self.io.run(move || write(&*disk, &cipher, &directory, &place, &log)).await??;
         *self.paused_until.lock() = None;
         self.known.lock().insert(id);
         wal.forget(id).await?;
@@ -147,11 +145,7 @@ impl EvictedLogs {
             }
             let (done, durable) = oneshot::channel();
             log.wait_for_capacity().await;
-            log.append(
-                LogIndex(first),
-                chunk.bodies,
-                Box::new(|result| drop(done.send(result))),
-            )?;
+            log.append(LogIndex(first), chunk.bodies, Box::new(|result| drop(done.send(result))))?;
             durable.await.map_err(io::Error::other)??;
             first += count;
         }
@@ -302,13 +296,8 @@ impl Frames {
         group: GroupId,
         file: Arc<dyn DiskFile>,
     ) -> io::Result<(Frames, Head)> {
-        let mut frames = Frames {
-            group,
-            cipher: logs.cipher.clone(),
-            file,
-            io: logs.io.clone(),
-            offset: 0,
-        };
+        let mut frames =
+            Frames { group, cipher: logs.cipher.clone(), file, io: logs.io.clone(), offset: 0 };
         let start = frames.read(MAGIC.len() + 4).await?;
         if start != [MAGIC.as_slice(), &VERSION.to_le_bytes()].concat() {
             return Err(damaged("it has the wrong magic or format version"));

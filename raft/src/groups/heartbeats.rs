@@ -122,9 +122,7 @@ impl Groups {
     fn link_states(&self) -> Vec<LinkState> {
         let (peers, liveness) = (&self.deps.peers, &self.deps.liveness);
         let nodes = peers.known().into_iter();
-        nodes
-            .map(|node| (node, peers.is_connected(node), liveness.epochs(node)))
-            .collect()
+        nodes.map(|node| (node, peers.is_connected(node), liveness.epochs(node))).collect()
     }
 
     /// Whether a node has stopped answering heartbeats. Its connections may still look alive.
@@ -150,11 +148,8 @@ impl Groups {
         ended: &mut BTreeMap<GroupId, u64>,
     ) -> Vec<impl Future<Output = Option<Answer>> + Send + use<>> {
         let liveness = &self.deps.liveness;
-        let told: Vec<(GroupId, u64)> = ended
-            .iter()
-            .map(|(id, term)| (*id, *term))
-            .take(ENDED_MAX)
-            .collect();
+        let told: Vec<(GroupId, u64)> =
+            ended.iter().map(|(id, term)| (*id, *term)).take(ENDED_MAX).collect();
         let heartbeat = pb::NodeHeartbeat {
             node: self.me().0,
             run: liveness.run(),
@@ -189,9 +184,8 @@ impl Groups {
         self.deps.liveness.answered(node, Received { epoch, sent });
         let terms = reply.terms.into_iter().zip(reply.applied);
         for (id, (term, applied)) in reply.groups.into_iter().map(GroupId).zip(terms) {
-            let leads = self
-                .get(id)
-                .is_some_and(|group| group.hear_of_follower(node, term, applied));
+            let leads =
+                self.get(id).is_some_and(|group| group.hear_of_follower(node, term, applied));
             if !leads {
                 ended.insert(id, term);
             }
@@ -207,10 +201,7 @@ impl Groups {
             liveness.release(leader, GroupId(id), term);
             self.deps.dirty_groups.add(GroupId(id));
         }
-        let mut reply = pb::NodeHeartbeatReply {
-            epoch,
-            ..Default::default()
-        };
+        let mut reply = pb::NodeHeartbeatReply { epoch, ..Default::default() };
         for (id, term) in liveness.next_granted(leader, NAMED_MAX) {
             let applied = self.get(id).map_or(0, |group| group.progress().applied);
             reply.groups.push(id.0);

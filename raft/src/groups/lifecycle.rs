@@ -62,10 +62,7 @@ impl Groups {
             None => Closed::Unknown,
         };
         let opened = async {
-            self.evicted_logs
-                .take(&self.deps.wal, id)
-                .await
-                .map_err(unreadable)?;
+            self.evicted_logs.take(&self.deps.wal, id).await.map_err(unreadable)?;
             open(&self.deps, id, kind, replicas, prelude, &origin, closed).await
         };
         let opened = opened.await.map(Arc::new);

@@ -37,11 +37,7 @@ impl Groups {
     pub fn listen(self: &Arc<Self>, hears: fn(Wake) -> bool) -> Listener {
         let mut all = tokio::time::interval(ALL_INTERVAL);
         all.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        Listener {
-            groups: self.clone(),
-            listener: self.deps.wakes.listen(hears),
-            all,
-        }
+        Listener { groups: self.clone(), listener: self.deps.wakes.listen(hears), all }
     }
 }
 

@@ -130,13 +130,7 @@ impl Groups {
         peers: Arc<Peers>,
         options: GroupsOptions,
     ) -> Result<Arc<Groups>, StartError> {
-        let GroupsOptions {
-            timing,
-            checkpoint_bytes,
-            wal,
-            blobs,
-            snapshots,
-        } = options;
+        let GroupsOptions { timing, checkpoint_bytes, wal, blobs, snapshots } = options;
         let wal = Wal::open(&env, &data_dir.join("wal"), wal)?;
         let quarantine = data_dir.join("quarantine");
         let (ledger, known) = Ledger::open(&env, &quarantine)?;
@@ -216,10 +210,7 @@ impl Groups {
     /// At most `count` open replicas, from `first` on.
     pub fn list_from(&self, first: GroupId, count: usize) -> Vec<Arc<Group>> {
         let open = self.open.read();
-        open.range(first..)
-            .take(count)
-            .map(|(_, group)| group.clone())
-            .collect()
+        open.range(first..).take(count).map(|(_, group)| group.clone()).collect()
     }
 
     /// The open groups with ids in a range.

@@ -69,10 +69,7 @@ impl Groups {
     pub fn parked_after(&self, after: GroupId, count: usize) -> Vec<(GroupId, ParkedMessages)> {
         let now = self.deps.env.clock.now();
         let places = self.parked.places.read();
-        let page = places
-            .of_groups
-            .range((Bound::Excluded(after), Bound::Unbounded))
-            .take(count);
+        let page = places.of_groups.range((Bound::Excluded(after), Bound::Unbounded)).take(count);
         page.map(|(id, place)| (*id, place.messages.at(now))).collect()
     }
 
@@ -86,9 +83,7 @@ impl Groups {
     pub fn parked_locks(&self, id: GroupId) -> Vec<GroupLock> {
         let place = self.parked.place(id).filter(|place| place.messages.in_flight > 0);
         let log = place.map(|_| self.deps.wal.group(id));
-        let mark = log
-            .filter(|log| log.range().is_empty())
-            .and_then(|log| log.purged());
+        let mark = log.filter(|log| log.range().is_empty()).and_then(|log| log.purged());
         mark.map(|(_, mark)| decode_locks(mark)).unwrap_or_default()
     }
 
@@ -147,8 +142,7 @@ impl Groups {
 
     /// Notes that a group was never used: it has no replica yet, and needs none.
     pub fn park_unused(&self, id: GroupId) {
-        self.parked
-            .insert(id, Duration::ZERO, None, ParkedMessages::default());
+        self.parked.insert(id, Duration::ZERO, None, ParkedMessages::default());
     }
 
     /// Notes which of the closed groups were parked before this node was restarted.
@@ -262,11 +256,7 @@ pub(super) struct Place {
 impl Default for Parked {
     fn default() -> Parked {
         let (replica_requests, unheard) = mpsc::unbounded_channel();
-        Parked {
-            places: RwLock::default(),
-            replica_requests,
-            unheard: Mutex::new(Some(unheard)),
-        }
+        Parked { places: RwLock::default(), replica_requests, unheard: Mutex::new(Some(unheard)) }
     }
 }
 
@@ -334,8 +324,7 @@ impl Parked {
 impl Places {
     fn insert(&mut self, id: GroupId, place: Place) {
         self.remove(id);
-        self.to_open
-            .extend(place.messages.opens_at().map(|opens_at| (opens_at, id)));
+        self.to_open.extend(place.messages.opens_at().map(|opens_at| (opens_at, id)));
         self.of_groups.insert(id, Arc::new(place));
     }
 

@@ -65,9 +65,7 @@ impl Groups {
         if away.len() > there.len() || !(away.iter().all(has_all) || may_leave_behind(group)) {
             return false;
         }
-        let asked = there
-            .into_iter()
-            .map(|node| self.ask_to_park(group.id(), *node, last, false));
+        let asked = there.into_iter().map(|node| self.ask_to_park(group.id(), *node, last, false));
         join_all(asked).await.into_iter().all(|agrees| agrees)
     }
 

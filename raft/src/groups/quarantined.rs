@@ -21,9 +21,8 @@ pub(super) struct Quarantined {
 
 impl Quarantined {
     pub(super) fn new(ledger: Ledger, known: BTreeMap<GroupId, Quarantine>) -> Quarantined {
-        let (again, known): (BTreeMap<_, _>, BTreeMap<_, _>) = known
-            .into_iter()
-            .partition(|(_, quarantine)| quarantine.broken.cause == Cause::Level);
+        let (again, known): (BTreeMap<_, _>, BTreeMap<_, _>) =
+            known.into_iter().partition(|(_, quarantine)| quarantine.broken.cause == Cause::Level);
         for quarantine in known.values() {
             tracing::warn!(%quarantine, "a replica stays closed");
         }
@@ -31,11 +30,7 @@ impl Quarantined {
             tracing::info!(%quarantine, "retrying the replica, because the version has changed");
             remove(&ledger, group);
         }
-        Quarantined {
-            ledger,
-            known: RwLock::new(known),
-            retries: watch::Sender::new(0),
-        }
+        Quarantined { ledger, known: RwLock::new(known), retries: watch::Sender::new(0) }
     }
 
     pub(super) fn get(&self, group: GroupId) -> Option<Quarantine> {
@@ -117,11 +112,7 @@ impl Groups {
             since: self.deps.env.clock.now(),
             version: env!("CARGO_PKG_VERSION").to_owned(),
         };
-        let Broken {
-            cause,
-            index,
-            reason,
-        } = &quarantine.broken;
+        let Broken { cause, index, reason } = &quarantine.broken;
         tracing::error!(%group, cause = cause.name(), index, reason,
             "a replica is quarantined; its data is kept");
         self.quarantined.add(quarantine.clone());
@@ -159,11 +150,7 @@ impl Groups {
             self.quarantine(id, broken);
             self.close(id).await;
             if id == GroupId::CATALOG {
-                return Err(GroupFault {
-                    group: id,
-                    reason,
-                    is_quarantined: true,
-                });
+                return Err(GroupFault { group: id, reason, is_quarantined: true });
             }
             if cause == Cause::Files {
                 self.quarantined.retries.send_modify(|count| *count += 1);
@@ -181,11 +168,7 @@ impl Groups {
             if let Some(Fault::Storage(reason)) = group.fault()
                 && self.is_open(&group)
             {
-                return Err(GroupFault {
-                    group: group.id(),
-                    reason,
-                    is_quarantined: false,
-                });
+                return Err(GroupFault { group: group.id(), reason, is_quarantined: false });
             }
         }
         Ok(())

@@ -76,10 +76,7 @@ impl Groups {
                 });
                 damage.finish(location, outcome);
             } else if let Some(due) = retry_at {
-                if tokio::time::timeout_at(due, damage.reported.notified())
-                    .await
-                    .is_err()
-                {
+                if tokio::time::timeout_at(due, damage.reported.notified()).await.is_err() {
                     (retries, retry_at) = (damage.list(RepairState::Failed), None);
                 }
             } else {
@@ -91,9 +88,7 @@ impl Groups {
     async fn repair(&self, location: Location) -> Attempt<RepairState> {
         let (id, file, at) = (location.group, location.file, location.at);
         let (store, open) = (&self.deps.checkpointer, self.get(id));
-        let contents = store
-            .run(id, move |store| store.contents_to_repair(location))
-            .await?;
+        let contents = store.run(id, move |store| store.contents_to_repair(location)).await?;
         let Some(contents) = contents.filter(|_| self.quarantine_of(id).is_none()) else {
             return Ok(RepairState::Obsolete);
         };

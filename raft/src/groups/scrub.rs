@@ -78,10 +78,7 @@ impl Groups {
                 Ok(()) => drop(self.repairs.scrub_passes.fetch_add(1, Ordering::Relaxed)),
                 Err(error) => tracing::warn!(%error, "the scrubber cannot list the payload files"),
             }
-            position = Position {
-                ended_ms: env.clock.now().0,
-                ..Position::default()
-            };
+            position = Position { ended_ms: env.clock.now().0, ..Position::default() };
             self.save(position, &path).await;
             tokio::time::sleep(options.pause).await;
         }
@@ -103,15 +100,7 @@ impl Groups {
             files.retain(|file| (id.0, *file) >= (from.group, from.file));
             for file in files {
                 if saved.elapsed() >= SAVE_INTERVAL {
-                    self.save(
-                        Position {
-                            group: id.0,
-                            file,
-                            ended_ms: 0,
-                        },
-                        path,
-                    )
-                    .await;
+                    self.save(Position { group: id.0, file, ended_ms: 0 }, path).await;
                     saved = Instant::now();
                 }
                 if let Err(error) = self.scrub_file(id, file, throttle).await {
@@ -143,10 +132,7 @@ impl Groups {
     }
 
     async fn scrub_file(&self, id: GroupId, file: u64, throttle: &Throttle) -> io::Result<()> {
-        let contents = self
-            .deps
-            .checkpointer
-            .run(id, move |store| store.contents(id, file));
+        let contents = self.deps.checkpointer.run(id, move |store| store.contents(id, file));
         let Some(contents) = contents.await.map_err(io::Error::other)?.map(Arc::new) else {
             return Ok(());
         };
@@ -197,9 +183,7 @@ impl Groups {
 impl Position {
     /// Its three numbers and their CRC-32C, little-endian.
     fn encode(self) -> Vec<u8> {
-        let mut bytes = [self.group, self.file, self.ended_ms]
-            .map(u64::to_le_bytes)
-            .concat();
+        let mut bytes = [self.group, self.file, self.ended_ms].map(u64::to_le_bytes).concat();
         bytes.extend(crc32c::crc32c(&bytes).to_le_bytes());
         bytes
     }
@@ -208,11 +192,6 @@ impl Position {
         let mut bytes = Position::default().encode();
         disk.open(path, false).ok()?.read_exact_at(&mut bytes, 0).ok()?;
         let [group, file, ended_ms] = bytes.as_chunks().0.first_chunk()?.map(u64::from_le_bytes);
-        Some(Position {
-            group,
-            file,
-            ended_ms,
-        })
-        .filter(|position| position.encode() == bytes)
+        Some(Position { group, file, ended_ms }).filter(|position| position.encode() == bytes)
     }
 }

@@ -28,10 +28,7 @@ pub struct UpdateBatch {
 impl Groups {
     /// Follows the updates of replicas from now on.
     pub fn updates(&self) -> Updates {
-        Updates {
-            unseen: self.deps.updated.subscribe(),
-            next_all: Instant::now(),
-        }
+        Updates { unseen: self.deps.updated.subscribe(), next_all: Instant::now() }
     }
 }
 

@@ -94,9 +94,7 @@ impl LeaseGrant {
 }
 
 fn holds(state: &State, liveness: &NodeLiveness) -> bool {
-    state
-        .to
-        .is_some_and(|to| liveness.epoch_for(to.leader) == Some(to.epoch))
+    state.to.is_some_and(|to| liveness.epoch_for(to.leader) == Some(to.epoch))
 }
 
 impl Drop for Ballot {

@@ -89,12 +89,7 @@ impl NodeLiveness {
         let last = last.filter(|last| heard < last.heard + self.lease);
         let epoch = last.map_or_else(|| self.random.next_u64().max(1), |last| last.epoch);
         let named = last.and_then(|last| last.named);
-        let renewed = Given {
-            run,
-            epoch,
-            heard,
-            named,
-        };
+        let renewed = Given { run, epoch, heard, named };
         given.insert(leader, renewed);
         epoch
     }
@@ -193,8 +188,6 @@ impl NodeLiveness {
     /// Removes the expired grants of closed replicas.
     pub(crate) fn forget(&self) {
         let is_open = |grant: &Arc<LeaseGrant>| Arc::strong_count(grant) > 1;
-        self.grants
-            .lock()
-            .retain(|_, grant| is_open(grant) || grant.holds(self));
+        self.grants.lock().retain(|_, grant| is_open(grant) || grant.holds(self));
     }
 }

@@ -37,14 +37,7 @@ fn granted(liveness: &NodeLiveness, term: u64) -> Arc<LeaseGrant> {
     let mark = grant.mark().unwrap();
     let epoch = liveness.epoch_for(LEADER).unwrap();
     let leader = LEADER;
-    assert!(grant.make(
-        mark,
-        GrantedTo {
-            leader,
-            term,
-            epoch
-        }
-    ));
+    assert!(grant.make(mark, GrantedTo { leader, term, epoch }));
     grant
 }
 
@@ -87,11 +80,7 @@ fn nothing_is_pledged_while_votes_are_given() {
     let (liveness, _) = liveness();
     liveness.hear(LEADER, 5);
     let grant = liveness.grant(GROUP);
-    let to = GrantedTo {
-        leader: LEADER,
-        term: 3,
-        epoch: liveness.epoch_for(LEADER).unwrap(),
-    };
+    let to = GrantedTo { leader: LEADER, term: 3, epoch: liveness.epoch_for(LEADER).unwrap() };
     let mark = grant.mark().unwrap();
     let ballot = grant.begin_ballot(&liveness, None).unwrap();
     assert!(grant.mark().is_none());
@@ -109,10 +98,7 @@ fn nothing_is_pledged_while_votes_are_given() {
 #[test]
 fn a_leader_counts_on_who_is_in_the_same_epoch() {
     let (liveness, _) = liveness();
-    let received = |epoch, sent| Received {
-        epoch,
-        sent: Duration::from_millis(sent),
-    };
+    let received = |epoch, sent| Received { epoch, sent: Duration::from_millis(sent) };
     assert_eq!(liveness.renewed(OTHER, 8), None);
     liveness.answered(OTHER, received(8, 100));
     liveness.answered(OTHER, received(9, 50));

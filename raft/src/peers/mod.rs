@@ -78,10 +78,7 @@ enum Lane {
 impl pb::frame::Body {
     /// Whether the call may wait for long, and so ends when its caller leaves.
     fn is_cancellable(&self) -> bool {
-        matches!(
-            self,
-            Self::Command(pb::Command { receive: true, .. }) | Self::ServiceCall(_)
-        )
+        matches!(self, Self::Command(pb::Command { receive: true, .. }) | Self::ServiceCall(_))
     }
 }
 
@@ -159,12 +156,7 @@ impl Peers {
     /// The nodes whose addresses are known, without this one.
     pub fn known(&self) -> Vec<NodeId> {
         let state = self.state.read();
-        state
-            .addresses
-            .keys()
-            .copied()
-            .filter(|n| *n != self.me)
-            .collect()
+        state.addresses.keys().copied().filter(|n| *n != self.me).collect()
     }
 
     /// The link to a node for entries and commands, or nothing if its address is unknown.
@@ -189,12 +181,7 @@ impl Peers {
             return Some(link.clone());
         }
         let mut state = self.state.write();
-        let State {
-            cluster,
-            own_address,
-            addresses,
-            links,
-        } = &mut *state;
+        let State { cluster, own_address, addresses, links } = &mut *state;
         let address = addresses.get(&node)?;
         let required = self.required.clone();
         let start = || {

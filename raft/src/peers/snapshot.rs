@@ -77,10 +77,7 @@ impl Connection {
         &mut self,
         request: pb::PayloadRequest,
     ) -> Result<pb::PayloadReply, Status> {
-        self.0
-            .read_payload(request)
-            .await
-            .map(tonic::Response::into_inner)
+        self.0.read_payload(request).await.map(tonic::Response::into_inner)
     }
 
     /// Offers a snapshot, without a timeout.

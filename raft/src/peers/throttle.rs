@@ -18,11 +18,7 @@ pub struct Throttle {
 impl Throttle {
     /// 0 means without bound.
     pub fn new(bytes_per_second: u64) -> Throttle {
-        Throttle {
-            bytes_per_second,
-            limiter: Mutex::default(),
-            passed: AtomicU64::new(0),
-        }
+        Throttle { bytes_per_second, limiter: Mutex::default(), passed: AtomicU64::new(0) }
     }
 
     /// Waits until `bytes` may be sent, in arrival order. A cancelled caller uses up nothing.

@@ -125,12 +125,7 @@ fn context(group: GroupId) -> Context {
 }
 
 fn encode(cipher: &Cipher, quarantine: &Quarantine) -> Vec<u8> {
-    let Quarantine {
-        broken,
-        since,
-        version,
-        ..
-    } = quarantine;
+    let Quarantine { broken, since, version, .. } = quarantine;
     let record = Record {
         cause: match broken.cause {
             Cause::Entry => 1,
@@ -210,11 +205,9 @@ mod tests {
         let open = || Ledger::open(&env, &directory).unwrap();
         let (ledger, known) = open();
         assert!(known.is_empty());
-        for noted in [
-            quarantine(3, Cause::Entry),
-            quarantine(6, Cause::Level),
-            quarantine(4, Cause::Files),
-        ] {
+        for noted in
+            [quarantine(3, Cause::Entry), quarantine(6, Cause::Level), quarantine(4, Cause::Files)]
+        {
             ledger.write(&noted).unwrap();
             assert_eq!(open().1[&noted.group], noted);
         }

@@ -22,10 +22,9 @@ pub struct MemoryStore {
 impl Store for MemoryStore {
     fn load(&self, group: GroupId) -> Result<Option<Checkpoint>, StoreError> {
         let groups = self.groups.lock();
-        Ok(groups.get(&group).map(|(header, rows)| Checkpoint {
-            header: header.clone(),
-            rows: pairs(rows),
-        }))
+        Ok(groups
+            .get(&group)
+            .map(|(header, rows)| Checkpoint { header: header.clone(), rows: pairs(rows) }))
     }
 
     fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError> {

@@ -124,12 +124,7 @@ pub struct DamagedCheckpoint {
 impl DamagedCheckpoint {
     /// One found at startup, whose reason is unknown.
     fn found(group: GroupId, generation: u64, path: PathBuf) -> DamagedCheckpoint {
-        DamagedCheckpoint {
-            group,
-            generation,
-            path,
-            reason: String::new(),
-        }
+        DamagedCheckpoint { group, generation, path, reason: String::new() }
     }
 }
 
@@ -140,9 +135,7 @@ impl DamagedCheckpoint {
 /// See [`read_repaired`].
 pub(crate) async fn encode(io: &Io, rows: Vec<Row>) -> Result<Vec<(Bytes, Bytes)>, StoreError> {
     let encode = move || {
-        let encoded = rows
-            .iter()
-            .map(|row| Ok((row.key.clone(), row.value.try_encode()?)));
+        let encoded = rows.iter().map(|row| Ok((row.key.clone(), row.value.try_encode()?)));
         encoded.collect::<io::Result<_>>()
     };
     read_repaired(io, encode).await

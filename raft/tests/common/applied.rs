@@ -30,10 +30,8 @@ impl RaftSnapshotBuilder<TypeConfig> for Applied {
     type SnapshotData = ();
 
     async fn build_snapshot(&mut self) -> Result<Taken, io::Error> {
-        let meta = Meta {
-            last_log_id: *self.last.lock(),
-            last_membership: self.membership.clone(),
-        };
+        let meta =
+            Meta { last_log_id: *self.last.lock(), last_membership: self.membership.clone() };
         *self.snapshot.lock() = Some(meta.clone());
         Ok(Taken { meta, snapshot: () })
     }
@@ -45,13 +43,8 @@ impl RaftStateMachine<TypeConfig> for Applied {
 
     async fn applied_state(
         &mut self,
-    ) -> Result<
-        (
-            Option<LogId>,
-            StoredMembership<CommittedLeaderId, NodeId, EmptyNode>,
-        ),
-        io::Error,
-    > {
+    ) -> Result<(Option<LogId>, StoredMembership<CommittedLeaderId, NodeId, EmptyNode>), io::Error>
+    {
         Ok((*self.last.lock(), self.membership.clone()))
     }
 

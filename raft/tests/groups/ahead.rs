@@ -94,11 +94,7 @@ async fn set_level(group: &Group) {
 }
 
 async fn receive(group: &Group) -> Vec<Delivered> {
-    let receive = Receive {
-        max: 10,
-        visibility_ms: VISIBILITY_MS,
-        ..Receive::default()
-    };
+    let receive = Receive { max: 10, visibility_ms: VISIBILITY_MS, ..Receive::default() };
     match propose(group, QueueOp::Receive(receive)).await {
         QueueAnswer::Received(Received { messages }) => messages,
         other => panic!("{other:?}"),
@@ -108,11 +104,7 @@ async fn receive(group: &Group) -> Vec<Delivered> {
 /// A leader's clock was ahead for a moment.
 async fn poisoned(world: &World, groups: &Arc<Groups>) -> Arc<Group> {
     let group = open(groups, 1).await;
-    let configure = Configure {
-        version: 1,
-        retention_ms: DAY,
-        ..Configure::default()
-    };
+    let configure = Configure { version: 1, retention_ms: DAY, ..Configure::default() };
     propose(&group, QueueOp::Configure(configure)).await;
     world.clock.add(AHEAD);
     tick(&group).await;
@@ -177,8 +169,5 @@ async fn it_goes_on_from_the_last_stamp_after_a_restart() {
     world.pass(5_000);
     tick(&group).await;
     let now = latest(&group);
-    assert!(
-        (last + 5_000..last + 120_000).contains(&now),
-        "{now} after {last}"
-    );
+    assert!((last + 5_000..last + 120_000).contains(&now), "{now} after {last}");
 }

@@ -120,10 +120,7 @@ async fn a_damaged_file_keeps_the_replica_closed_and_says_why() {
         std::fs::write(file(dir.path()), damaged).unwrap();
         groups.retry(BROKEN, false);
         let rejected = try_open(&groups).await;
-        assert!(
-            rejected.contains("the file of a quarantined replica's log"),
-            "{rejected}"
-        );
+        assert!(rejected.contains("the file of a quarantined replica's log"), "{rejected}");
         // What came back of it is no log.
         groups.limit_log().await;
         assert!(groups.get(BROKEN).is_none());
@@ -150,10 +147,7 @@ async fn try_open(groups: &Arc<Groups>) -> String {
 async fn a_key_encrypts_the_quarantine_and_the_evicted_log() {
     for cipher in [Cipher::default(), new_cipher()] {
         let (dir, store) = (tempfile::tempdir().unwrap(), Arc::new(MemoryStore::default()));
-        let env = Env {
-            cipher,
-            ..Env::real().unwrap()
-        };
+        let env = Env { cipher, ..Env::real().unwrap() };
         let start = || start_in(env.clone(), dir.path(), store.clone(), options());
         let groups = start();
         let sent = broken(&groups).await;

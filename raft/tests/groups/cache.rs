@@ -45,14 +45,8 @@ async fn payloads_of_a_checkpoint_stay_in_the_page_cache_of_the_leader_only() {
     let gates = NODES.map(|_| Arc::<Gate>::default());
     let node = |at: usize| {
         let disk = Arc::new(GatedDisk(gates[at].clone()));
-        let env = Env {
-            disk,
-            ..simulated::env()
-        };
-        let blobs = BlobOptions {
-            bytes_min: 1,
-            ..BlobOptions::default()
-        };
+        let env = Env { disk, ..simulated::env() };
+        let blobs = BlobOptions { bytes_min: 1, ..BlobOptions::default() };
         let (store, options) = (MemoryStore::default(), GroupsOptions { blobs, ..options() });
         start_in(env, NODES[at], dirs[at].path(), Arc::new(store), options)
     };
@@ -68,8 +62,5 @@ async fn payloads_of_a_checkpoint_stay_in_the_page_cache_of_the_leader_only() {
         replica.checkpoint().await.unwrap();
         until("no checkpoint is written", || replica.progress().checkpointed > 0).await;
     }
-    assert_eq!(
-        gates.map(|gate| gate.has_uncached("letters")),
-        [false, true, true]
-    );
+    assert_eq!(gates.map(|gate| gate.has_uncached("letters")), [false, true, true]);
 }

@@ -23,14 +23,9 @@ const HOPELESS: u64 = 40;
 
 async fn open(node: &Node, first: bool, ids: std::ops::Range<u64>) -> Vec<Arc<Group>> {
     let open = ids.map(async |id| {
-        let initial = InitialMembers {
-            members: BTreeSet::from(NODES),
-            first,
-        };
+        let initial = InitialMembers { members: BTreeSet::from(NODES), first };
         let founded = Origin::Bootstrap(initial);
-        let opened = node
-            .groups
-            .open(GroupId(id), MachineKind::Queue, &NODES, None, founded);
+        let opened = node.groups.open(GroupId(id), MachineKind::Queue, &NODES, None, founded);
         opened.await.unwrap()
     });
     futures::future::join_all(open).await
@@ -62,10 +57,7 @@ async fn groups_that_can_elect_nobody_do_not_keep_others_from_it() {
     stop(one).await;
     let is_led_again =
         |(second, third): (&Arc<Group>, &Arc<Group>)| is_led(second) || is_led(third);
-    until("some groups got no other leader", || {
-        others.iter().zip(&thirds).all(is_led_again)
-    })
-    .await;
+    until("some groups got no other leader", || others.iter().zip(&thirds).all(is_led_again)).await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -79,11 +71,7 @@ async fn a_command_begins_no_election_against_the_candidate_that_its_replica_vot
     let groups = open(&two, false, 1..3).await;
     let (voted, free) = (&groups[0], &groups[1]);
     let ballot = pb::Ballot {
-        vote: Some(pb::Vote {
-            term: 1,
-            node: NODES[0].0,
-            committed: false,
-        }),
+        vote: Some(pb::Vote { term: 1, node: NODES[0].0, committed: false }),
         last: Some(pb::LogId::default()),
         leadership_transfer: false,
     };

@@ -37,25 +37,14 @@ async fn again(at: usize, dir: &Path) -> Node {
 
 /// Has the third node's replica go on alone in epoch 1. Doing it again changes nothing.
 async fn goes_on_alone(node: &Node) -> Arc<Group> {
-    assert!(
-        node.groups
-            .begin_epoch(GROUP, MachineKind::Queue, 0, &BTreeSet::new())
-            .await
-            .is_ok()
-    );
+    assert!(node.groups.begin_epoch(GROUP, MachineKind::Queue, 0, &BTreeSet::new()).await.is_ok());
     node.groups.close(GROUP).await;
     let before = node.groups.log_on_disk(GROUP).await.unwrap().unwrap();
     assert_eq!(before.epoch(), 0);
-    node.groups
-        .begin_epoch(GROUP, MachineKind::Queue, 1, &BTreeSet::new())
-        .await
-        .unwrap();
+    node.groups.begin_epoch(GROUP, MachineKind::Queue, 1, &BTreeSet::new()).await.unwrap();
     let begun = node.groups.log_on_disk(GROUP).await.unwrap().unwrap();
     assert_eq!((begun.epoch(), begun.last.0), (1, before.last.0 + 1));
-    node.groups
-        .begin_epoch(GROUP, MachineKind::Queue, 1, &BTreeSet::new())
-        .await
-        .unwrap();
+    node.groups.begin_epoch(GROUP, MachineKind::Queue, 1, &BTreeSet::new()).await.unwrap();
     assert_eq!(node.groups.log_on_disk(GROUP).await.unwrap(), Some(begun));
     let group = open(node).await.unwrap();
     leads(&group).await;
@@ -66,14 +55,9 @@ async fn goes_on_alone(node: &Node) -> Arc<Group> {
 async fn joins_again(one: &Node, third: &Group) -> Arc<Group> {
     one.groups.leave(GROUP).await.unwrap();
     third.add_learner(NODES[0]).await.unwrap();
-    let joins = one
-        .groups
-        .open(GROUP, MachineKind::Queue, &[NODES[2]], None, Origin::Joins);
+    let joins = one.groups.open(GROUP, MachineKind::Queue, &[NODES[2]], None, Origin::Joins);
     let first = joins.await.unwrap();
-    third
-        .set_members(BTreeSet::from([NODES[0], NODES[2]]))
-        .await
-        .unwrap();
+    third.set_members(BTreeSet::from([NODES[0], NODES[2]])).await.unwrap();
     first
 }
 

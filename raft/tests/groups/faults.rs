@@ -28,19 +28,13 @@ async fn a_failed_checkpoint_ends_the_node() {
     }
     let applied = failing.progress().applied;
     let maintained = groups.maintain(CancellationToken::new());
-    let fault = tokio::time::timeout(TIMEOUT, maintained)
-        .await
-        .unwrap()
-        .unwrap_err();
+    let fault = tokio::time::timeout(TIMEOUT, maintained).await.unwrap().unwrap_err();
     assert_eq!(fault.group, GroupId(1));
 
     // The rest of the node finds out, too, and does not spin.
     assert!(!failing.leadership().leads && !failing.leads_with_lease());
     assert!(other.leadership().leads);
-    assert_eq!(
-        failing.wait_applied(applied + 1).await,
-        Err(ProposeError::Stopped)
-    );
+    assert_eq!(failing.wait_applied(applied + 1).await, Err(ProposeError::Stopped));
     assert_eq!(failing.wait_applied(applied).await, Ok(()));
     let seen = failing.leadership();
     assert!(failing.leadership_changed(seen).now_or_never().is_none());
@@ -66,17 +60,11 @@ async fn who_waits_for_another_leader_hears_of_the_end_of_this_one() {
 async fn a_checkpoint_without_a_log_is_found_and_removed() {
     let dir = tempfile::tempdir().unwrap();
     let store = Arc::new(MemoryStore::default());
-    let whole = Delta {
-        clear: true,
-        ..Delta::default()
-    };
+    let whole = Delta { clear: true, ..Delta::default() };
     store.write(GroupId(9), Bytes::new(), whole).unwrap();
     let groups = start(dir.path(), store.clone());
     let group = open(&groups, 1).await;
-    assert_eq!(
-        groups.on_disk().await.unwrap(),
-        BTreeSet::from([GroupId(1), GroupId(9)])
-    );
+    assert_eq!(groups.on_disk().await.unwrap(), BTreeSet::from([GroupId(1), GroupId(9)]));
     groups.remove(GroupId(9)).await.unwrap();
     groups.remove(group.id()).await.unwrap();
     assert!(groups.on_disk().await.unwrap().is_empty());

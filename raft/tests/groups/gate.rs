@@ -47,11 +47,7 @@ impl Gate {
 
     /// Whether the page cache was told to drop something of a directory of that name.
     pub(crate) fn has_uncached(&self, directory: &str) -> bool {
-        self.state
-            .lock()
-            .uncached
-            .iter()
-            .any(|path| is_within(path, directory))
+        self.state.lock().uncached.iter().any(|path| is_within(path, directory))
     }
 
     /// Fails after a while, because a test whose only thread stands here could not open the gate.

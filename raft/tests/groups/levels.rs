@@ -19,10 +19,7 @@ use crate::simulated;
 
 /// A node that acts as a binary that knows level 8 only.
 async fn start_old(dir: &Path, store: Arc<MemoryStore>) -> Node {
-    let env = Env {
-        level: Level::EIGHT,
-        ..simulated::env()
-    };
+    let env = Env { level: Level::EIGHT, ..simulated::env() };
     start_in(env, NODES[2], dir, store, options()).await
 }
 
@@ -72,11 +69,8 @@ async fn a_replica_stops_before_an_entry_that_its_node_does_not_know() {
     let third = open(&three).await.unwrap();
     caught_up(&third, &leader, 2).await;
     caught_up(&second, &leader, 2).await;
-    let digests = [&leader, &second, &third].map(|group| {
-        group
-            .replica()
-            .read(|machine| (machine.level(), machine.digest()))
-    });
+    let digests = [&leader, &second, &third]
+        .map(|group| group.replica().read(|machine| (machine.level(), machine.digest())));
     assert_eq!(digests[0].0, Level::NINE);
     assert_eq!(digests, [digests[0]; 3]);
 }

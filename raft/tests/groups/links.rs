@@ -83,11 +83,7 @@ async fn a_link_gives_up_an_address_where_nobody_answers() {
     one.peers.told_address(NODES[1], &two.address);
     let old = silent.address.clone();
     one.peers.set_address(NODES[1], &old);
-    assert_eq!(
-        one.peers.address(NODES[1]),
-        Some(old),
-        "the latest news is tried first"
-    );
+    assert_eq!(one.peers.address(NODES[1]), Some(old), "the latest news is tried first");
     one.peers.link(NODES[1]).unwrap();
     let connected = async {
         while !one.peers.is_connected(NODES[1]) {

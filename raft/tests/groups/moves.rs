@@ -13,9 +13,7 @@ use crate::cluster::{GROUP, NODES, Node, caught_up, introduce, open_led, start};
 use crate::node::{configure, messages, send};
 
 async fn join(node: &Node) -> Result<Arc<Group>, OpenError> {
-    node.groups
-        .open(GROUP, MachineKind::Queue, &NODES, None, Origin::Joins)
-        .await
+    node.groups.open(GROUP, MachineKind::Queue, &NODES, None, Origin::Joins).await
 }
 
 /// It has forgotten what it promised. A state that any replica could give might be older than what
@@ -38,10 +36,7 @@ async fn who_comes_back_waits_for_what_the_leader_has_confirmed() {
     leader.set_members(rest.clone()).await.unwrap();
     assert_eq!(leader.settled_members(), Some(rest));
     three.groups.leave(GROUP).await.unwrap();
-    assert!(
-        three.groups.on_disk().await.unwrap().is_empty(),
-        "it kept something"
-    );
+    assert!(three.groups.on_disk().await.unwrap().is_empty(), "it kept something");
     caught_up(&second, &leader, 10).await;
 
     // The follower has everything, and is not asked to vouch for it.
@@ -59,10 +54,7 @@ async fn who_comes_back_waits_for_what_the_leader_has_confirmed() {
     leader.set_members(BTreeSet::from(NODES)).await.unwrap();
     send(&leader, 100).await;
     caught_up(&third, &leader, 11).await;
-    assert_eq!(
-        leader.settled_members(),
-        Some(NODES.into_iter().collect::<BTreeSet<NodeId>>())
-    );
+    assert_eq!(leader.settled_members(), Some(NODES.into_iter().collect::<BTreeSet<NodeId>>()));
     for node in [&one, &two, &three] {
         node.groups.check().unwrap();
     }

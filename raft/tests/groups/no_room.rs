@@ -94,10 +94,8 @@ impl Three {
 
 /// A group of the third node alone.
 async fn open_other(groups: &Arc<Groups>) -> Arc<Group> {
-    let origin = Origin::Bootstrap(InitialMembers {
-        members: BTreeSet::from([NODES[2]]),
-        first: true,
-    });
+    let origin =
+        Origin::Bootstrap(InitialMembers { members: BTreeSet::from([NODES[2]]), first: true });
     let opened = groups.open(OTHER, MachineKind::Queue, &[NODES[2]], None, origin);
     let group = opened.await.unwrap();
     let leads = async {
@@ -124,14 +122,10 @@ async fn makes_way(third: &Node, log: &GroupLog, other: &Group) {
             tokio::time::sleep(TICK).await;
         }
     };
-    tokio::time::timeout(TIMEOUT, discard_log)
-        .await
-        .expect("the log is kept");
+    tokio::time::timeout(TIMEOUT, discard_log).await.expect("the log is kept");
     for _ in 0..SENDS {
         let sends = send(other, 1_000);
-        tokio::time::timeout(TIMEOUT, sends)
-            .await
-            .expect("the log is full");
+        tokio::time::timeout(TIMEOUT, sends).await.expect("the log is full");
         third.groups.limit_log().await;
     }
 }
@@ -143,10 +137,7 @@ async fn comes_back(three: &Three, others: [&Node; 2], vote: Option<Bytes>, lead
     assert_eq!(third.groups.wal().group(GROUP).vote(), vote);
     assert!(third.groups.retry(GROUP, false).is_some());
     let rejected = open(&third).await.err();
-    assert!(
-        matches!(rejected, Some(raft::group::OpenError::NoState(GROUP))),
-        "{rejected:?}"
-    );
+    assert!(matches!(rejected, Some(raft::group::OpenError::NoState(GROUP))), "{rejected:?}");
     introduce(&[others[0], others[1], &third]);
     let replica = open(&third).await.unwrap();
     caught_up(&replica, leader, 6).await;
@@ -199,23 +190,14 @@ async fn a_disk_without_space_costs_a_quarantined_replica_its_log_once_others_we
     makes_way(&third, &log, &other).await;
     let quarantine = third.groups.quarantine_of(GROUP).unwrap();
     let reason = quarantine.broken.reason;
-    assert!(
-        reason.contains("a reader panics") && reason.contains("had no space"),
-        "{reason}"
-    );
+    assert!(reason.contains("a reader panics") && reason.contains("had no space"), "{reason}");
     drop(other);
 
     // What it acknowledged is with the others. So an operator cannot have it go on alone.
     let had = third.groups.log_on_disk(GROUP).await.unwrap();
-    let alone = third
-        .groups
-        .begin_epoch(GROUP, MachineKind::Queue, 1, &BTreeSet::new())
-        .await;
+    let alone = third.groups.begin_epoch(GROUP, MachineKind::Queue, 1, &BTreeSet::new()).await;
     let rejected = alone.unwrap_err().to_string();
-    assert!(
-        rejected.contains("no state that its log goes on from"),
-        "{rejected}"
-    );
+    assert!(rejected.contains("no state that its log goes on from"), "{rejected}");
     assert_eq!(third.groups.log_on_disk(GROUP).await.unwrap(), had);
 
     stop(third).await;

@@ -31,11 +31,7 @@ pub(crate) const TICK: Duration = Duration::from_millis(5);
 
 pub(crate) fn options() -> GroupsOptions {
     GroupsOptions {
-        timing: Timing {
-            heartbeat_ms: 30,
-            election_min_ms: 60,
-            election_max_ms: 120,
-        },
+        timing: Timing { heartbeat_ms: 30, election_min_ms: 60, election_max_ms: 120 },
         checkpoint_bytes: 16 << 10,
         wal: WalOptions {
             segment_bytes: WalOptions::SEGMENT_BYTES_MIN,
@@ -43,10 +39,7 @@ pub(crate) fn options() -> GroupsOptions {
             ..WalOptions::default()
         },
         blobs: BlobOptions::default(),
-        snapshots: SnapshotOptions {
-            bytes_per_second: 0,
-            ..SnapshotOptions::default()
-        },
+        snapshots: SnapshotOptions { bytes_per_second: 0, ..SnapshotOptions::default() },
     }
 }
 
@@ -69,15 +62,10 @@ pub(crate) fn start_in(
 
 /// Opens a queue partition with this node as its only member, and waits until it leads.
 pub(crate) async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
-    let initial = InitialMembers {
-        members: BTreeSet::from([ME]),
-        first: true,
-    };
+    let initial = InitialMembers { members: BTreeSet::from([ME]), first: true };
     let id = GroupId(id);
-    let group = groups
-        .open(id, MachineKind::Queue, &[ME], None, Origin::Bootstrap(initial))
-        .await
-        .unwrap();
+    let group =
+        groups.open(id, MachineKind::Queue, &[ME], None, Origin::Bootstrap(initial)).await.unwrap();
     let leads = async {
         loop {
             let seen = group.leadership();
@@ -93,10 +81,7 @@ pub(crate) async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
 
 /// What a command is answered.
 pub(crate) async fn propose(group: &Group, op: QueueOp) -> QueueAnswer {
-    let command = QueueCommand {
-        invocation: Bytes::new(),
-        op: Some(op),
-    };
+    let command = QueueCommand { invocation: Bytes::new(), op: Some(op) };
     let reply = group.propose(command.encode_to_vec().into()).await.unwrap();
     let reply: QueueReply = reply.into_message().expect("a queue's reply");
     reply.answer.expect("an answer")
@@ -104,41 +89,23 @@ pub(crate) async fn propose(group: &Group, op: QueueOp) -> QueueAnswer {
 
 /// Makes a queue of the group.
 pub(crate) async fn configure(group: &Group) {
-    let configure = Configure {
-        version: 1,
-        retention_ms: 3_600_000,
-        ..Configure::default()
-    };
+    let configure = Configure { version: 1, retention_ms: 3_600_000, ..Configure::default() };
     propose(group, QueueOp::Configure(configure)).await;
 }
 
 /// Adds a message of `bytes` bytes.
 pub(crate) async fn send(group: &Group, bytes: usize) {
-    let entry = SendEntry {
-        body: Bytes::from(vec![b'm'; bytes]),
-        ..SendEntry::default()
-    };
-    let answer = propose(
-        group,
-        QueueOp::Send(Send {
-            entries: vec![entry],
-        }),
-    )
-    .await;
+    let entry = SendEntry { body: Bytes::from(vec![b'm'; bytes]), ..SendEntry::default() };
+    let answer = propose(group, QueueOp::Send(Send { entries: vec![entry] })).await;
     assert!(matches!(answer, QueueAnswer::Sent(_)), "{answer:?}");
 }
 
 /// Sends a message that the machine may not cope with.
 pub(crate) async fn send_body(group: &Group, body: &'static [u8]) -> Result<(), ProposeError> {
-    let entry = SendEntry {
-        body: Bytes::from_static(body),
-        ..SendEntry::default()
-    };
+    let entry = SendEntry { body: Bytes::from_static(body), ..SendEntry::default() };
     let command = QueueCommand {
         invocation: Bytes::new(),
-        op: Some(QueueOp::Send(Send {
-            entries: vec![entry],
-        })),
+        op: Some(QueueOp::Send(Send { entries: vec![entry] })),
     };
     let command = group.propose(command.encode_to_vec().into());
     tokio::time::timeout(TIMEOUT, command).await.unwrap().map(drop)

@@ -31,25 +31,13 @@ impl Clock for Hand {
 #[tokio::test]
 async fn a_node_without_the_time_does_not_say_whether_a_delay_has_ended() {
     let (dir, clock) = (tempfile::tempdir().unwrap(), Arc::new(Hand(BEGIN_MS.into())));
-    let env = Env {
-        clock: clock.clone(),
-        ..Env::real().unwrap()
-    };
+    let env = Env { clock: clock.clone(), ..Env::real().unwrap() };
     let groups = start_in(env, dir.path(), Arc::new(MemoryStore::default()), options());
     let group = open(&groups, 1).await;
-    propose(
-        &group,
-        QueueOp::SetLevel(SetLevel {
-            to: Level::LATEST.0,
-        }),
-    )
-    .await;
+    propose(&group, QueueOp::SetLevel(SetLevel { to: Level::LATEST.0 })).await;
     configure(&group).await;
-    let entries = vec![SendEntry {
-        body: "later".into(),
-        delay_ms: DELAY_MS,
-        ..SendEntry::default()
-    }];
+    let entries =
+        vec![SendEntry { body: "later".into(), delay_ms: DELAY_MS, ..SendEntry::default() }];
     propose(&group, QueueOp::Send(Send { entries })).await;
     let parked = async {
         loop {

@@ -33,11 +33,7 @@ impl Proxy {
         let port = simulated::listen();
         let address = port.address.clone();
         let (came, went) = (Arc::<AtomicU64>::default(), Arc::<AtomicU64>::default());
-        let way = Way {
-            came: came.clone(),
-            went: went.clone(),
-            byte_time,
-        };
+        let way = Way { came: came.clone(), went: went.clone(), byte_time };
         let cuts = watch::Sender::new(0);
         let (target, cut) = (target.to_owned(), cuts.subscribe());
         let is_closed = Arc::<AtomicBool>::default();
@@ -63,14 +59,7 @@ impl Proxy {
                 });
             }
         });
-        Proxy {
-            address,
-            came,
-            went,
-            first_bytes,
-            cuts,
-            is_closed,
-        }
+        Proxy { address, came, went, first_bytes, cuts, is_closed }
     }
 
     /// How many bytes the node has sent.

@@ -25,10 +25,8 @@ use crate::node::{TICK, TIMEOUT, configure, messages, options, send};
 const OTHER: GroupId = GroupId(6);
 
 async fn open_other(node: &Node) -> Arc<Group> {
-    let initial = InitialMembers {
-        members: BTreeSet::from(NODES),
-        first: node.peers.me() == NODES[0],
-    };
+    let initial =
+        InitialMembers { members: BTreeSet::from(NODES), first: node.peers.me() == NODES[0] };
     let origin = Origin::Bootstrap(initial);
     let opened = node.groups.open(OTHER, MachineKind::Queue, &NODES, None, origin);
     opened.await.unwrap()
@@ -58,9 +56,7 @@ async fn leader_of(replicas: [&Arc<Group>; 3]) -> Arc<Group> {
 async fn poison(leader: &Group, entry: SendEntry) -> Result<(), ProposeError> {
     let command = QueueCommand {
         invocation: Bytes::new(),
-        op: Some(QueueOp::Send(Send {
-            entries: vec![entry],
-        })),
+        op: Some(QueueOp::Send(Send { entries: vec![entry] })),
     };
     let command = leader.propose(command.encode_to_vec().into());
     tokio::time::timeout(TIMEOUT, command).await.unwrap().map(drop)
@@ -98,14 +94,8 @@ async fn majority_quarantined(nodes: [&Node; 3], at: u64) -> [bool; 3] {
             continue;
         };
         assert!(node.groups.get(GROUP).is_none());
-        assert_eq!(
-            (quarantine.broken.cause, quarantine.broken.index),
-            (Cause::Entry, Some(at))
-        );
-        assert!(
-            quarantine.to_string().contains("a poisoned message was sent"),
-            "{quarantine}"
-        );
+        assert_eq!((quarantine.broken.cause, quarantine.broken.index), (Cause::Entry, Some(at)));
+        assert!(quarantine.to_string().contains("a poisoned message was sent"), "{quarantine}");
     }
     quarantined()
 }
@@ -132,10 +122,7 @@ async fn a_poisoned_entry_stops_one_group_everywhere_and_nothing_else() {
         send(group, 100).await;
     }
     plant(Some(Bug::PoisonPanics));
-    let entry = SendEntry {
-        body: Bytes::from_static(POISON),
-        ..SendEntry::default()
-    };
+    let entry = SendEntry { body: Bytes::from_static(POISON), ..SendEntry::default() };
     assert_eq!(poison(&leader, entry).await, Err(ProposeError::Quarantined));
     let at = leader.progress().last - 1;
     let quarantined = majority_quarantined([&one, &two, &three], at).await;
@@ -152,10 +139,7 @@ async fn a_poisoned_entry_stops_one_group_everywhere_and_nothing_else() {
         assert!(node.groups.on_disk().await.unwrap().contains(&GROUP));
         if was_quarantined {
             let rejected = open(node).await.err();
-            assert!(
-                matches!(rejected, Some(OpenError::Quarantined(_))),
-                "{rejected:?}"
-            );
+            assert!(matches!(rejected, Some(OpenError::Quarantined(_))), "{rejected:?}");
         }
     }
     let (other, second, third) =
@@ -200,9 +184,7 @@ async fn a_replica_whose_files_cannot_be_read_gets_anothers_state_and_deletes_no
         }
         assert!(sent < 2_000, "nothing is purged");
     }
-    third
-        .replica()
-        .fail(&std::io::Error::other("a block cannot be read"));
+    third.replica().fail(&std::io::Error::other("a block cannot be read"));
     drop(third);
     three.groups.handle_faults().await.unwrap();
     let quarantine = three.groups.quarantine_of(GROUP).unwrap();
@@ -226,20 +208,10 @@ async fn a_replica_whose_files_cannot_be_read_gets_anothers_state_and_deletes_no
 #[tokio::test(start_paused = true)]
 async fn a_panic_while_a_checkpoint_is_written_or_the_state_is_read_concerns_one_group() {
     let dir = tempfile::tempdir().unwrap();
-    let blobs = BlobOptions {
-        bytes_min: 1,
-        ..BlobOptions::default()
-    };
+    let blobs = BlobOptions { bytes_min: 1, ..BlobOptions::default() };
     // The entry has to fit into a segment.
-    let wal = WalOptions {
-        segment_bytes: 1 << 20,
-        ..options().wal
-    };
-    let options = GroupsOptions {
-        blobs,
-        wal,
-        ..options()
-    };
+    let wal = WalOptions { segment_bytes: 1 << 20, ..options().wal };
+    let options = GroupsOptions { blobs, wal, ..options() };
     let node = start_with(NODES[0], dir.path(), Arc::new(MemoryStore::default()), options).await;
     let written = crate::node::open(&node.groups, 1).await;
     let read = crate::node::open(&node.groups, 2).await;
@@ -248,10 +220,7 @@ async fn a_panic_while_a_checkpoint_is_written_or_the_state_is_read_concerns_one
         send(group, 100).await;
     }
     // No client can: names of message groups have 128 characters at most. But a peer could.
-    let entry = SendEntry {
-        group: "x".repeat(70_000),
-        ..SendEntry::default()
-    };
+    let entry = SendEntry { group: "x".repeat(70_000), ..SendEntry::default() };
     poison(&written, entry).await.unwrap();
     written.checkpoint().await.unwrap();
     let seen = read.replica().read(|machine: &Machine| {

@@ -52,10 +52,7 @@ async fn a_quiet_group_keeps_its_leader_takes_entries_and_gets_over_the_end_of_a
             let at = groups.iter().position(|group| group.me() == me).unwrap();
             groups.remove(at);
             stop(nodes.remove(at)).await;
-            until("nobody follows a leader that is gone", || {
-                leader(&groups).is_some()
-            })
-            .await;
+            until("nobody follows a leader that is gone", || leader(&groups).is_some()).await;
             assert!(leader(&groups).unwrap().leadership().term > term);
         }
     }
@@ -134,10 +131,7 @@ async fn old_leader_has_a_lease() -> bool {
         if old.leads_with_lease() {
             return true;
         }
-        assert!(
-            begun.elapsed() < TIMEOUT,
-            "the old leader has not heard of the new one"
-        );
+        assert!(begun.elapsed() < TIMEOUT, "the old leader has not heard of the new one");
         tokio::time::sleep(Duration::from_millis(1)).await;
     }
     false

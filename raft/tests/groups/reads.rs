@@ -21,11 +21,7 @@ use crate::node::{TIMEOUT, configure, open, options, propose, send, start_in, un
 /// Every payload of a checkpoint goes into a file, and leaves memory.
 fn all_in_files() -> GroupsOptions {
     GroupsOptions {
-        blobs: BlobOptions {
-            bytes_min: 1,
-            front: 0,
-            ..BlobOptions::default()
-        },
+        blobs: BlobOptions { bytes_min: 1, front: 0, ..BlobOptions::default() },
         ..options()
     }
 }
@@ -48,11 +44,7 @@ async fn put_away(group: &Group, messages: usize) {
 }
 
 async fn receive(group: Arc<Group>) -> QueueAnswer {
-    let receive = Receive {
-        max: 1,
-        visibility_ms: 60_000,
-        ..Receive::default()
-    };
+    let receive = Receive { max: 1, visibility_ms: 60_000, ..Receive::default() };
     propose(&group, QueueOp::Receive(receive)).await
 }
 
@@ -77,10 +69,7 @@ async fn a_read_that_stands_still_stops_neither_other_groups_nor_its_own() {
     // Some leave, wherever their reply is by now.
     let (gone, stay) = receives.split_at(4);
     gone.iter().for_each(|receive| receive.abort());
-    until("a receive goes on", || {
-        gone.iter().all(|receive| receive.is_finished())
-    })
-    .await;
+    until("a receive goes on", || gone.iter().all(|receive| receive.is_finished())).await;
     assert!(stay.iter().all(|receive| !receive.is_finished()));
 
     gate.open();
@@ -90,10 +79,7 @@ async fn a_read_that_stands_still_stops_neither_other_groups_nor_its_own() {
         };
         assert_eq!(received.messages[0].body, vec![b'm'; 100]);
     }
-    until("reads are left", || {
-        env.io.free() == READS_MAX && env.io.stats().waiting == 0
-    })
-    .await;
+    until("reads are left", || env.io.free() == READS_MAX && env.io.stats().waiting == 0).await;
     groups.check().unwrap();
 }
 
@@ -102,10 +88,7 @@ async fn old_log_entries_are_read_while_others_go_on() {
     let (dir, gate) = (tempfile::tempdir().unwrap(), Arc::<Gate>::default());
     let mut env = Env::real().unwrap();
     env.disk = Arc::new(GatedDisk(gate.clone()));
-    let options = WalOptions {
-        group_cache_bytes: 1_000,
-        ..WalOptions::default()
-    };
+    let options = WalOptions { group_cache_bytes: 1_000, ..WalOptions::default() };
     let wal = Wal::open(&env, &dir.path().join("wal"), options).unwrap();
     let (old, recent) = (wal.group(GroupId(1)), wal.group(GroupId(2)));
     for (log, entries) in [(&old, 100), (&recent, 1)] {
@@ -117,10 +100,8 @@ async fn old_log_entries_are_read_while_others_go_on() {
     }
 
     gate.close("wal");
-    let (mut behind, mut up_to_date) = (
-        LogStore::new(old, env.io.clone()),
-        LogStore::new(recent, env.io.clone()),
-    );
+    let (mut behind, mut up_to_date) =
+        (LogStore::new(old, env.io.clone()), LogStore::new(recent, env.io.clone()));
     let reading = tokio::spawn(async move { behind.limited_get_log_entries(0, 50).await });
     until("nothing is read", || gate.waiting() > 0).await;
     let entries = in_time(up_to_date.limited_get_log_entries(0, 1)).await;

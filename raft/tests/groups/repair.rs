@@ -33,28 +33,16 @@ impl Cluster {
     /// Each node has all messages in one chunk. They differ only in their ids and one byte.
     async fn start() -> Cluster {
         let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
-        let blobs = BlobOptions {
-            bytes_min: 1,
-            front: 0,
-            ..BlobOptions::default()
-        };
+        let blobs = BlobOptions { bytes_min: 1, front: 0, ..BlobOptions::default() };
         let node = |at: usize| {
             let options = GroupsOptions { blobs, ..options() };
-            start_with(
-                NODES[at],
-                dirs[at].path(),
-                Arc::new(MemoryStore::default()),
-                options,
-            )
+            start_with(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()), options)
         };
         let nodes: [Node; 3] = tokio::join!(node(0), node(1), node(2)).into();
         introduce(&nodes.each_ref());
         let replicas = open_led(nodes.each_ref()).await;
         configure(&replicas[0]).await;
-        let entry = |sequence| SendEntry {
-            body: body(sequence).into(),
-            ..SendEntry::default()
-        };
+        let entry = |sequence| SendEntry { body: body(sequence).into(), ..SendEntry::default() };
         let entries = (1..=MESSAGES).map(entry).collect();
         propose(&replicas[0], QueueOp::Send(Send { entries })).await;
         for (node, replica) in nodes.iter().zip(&replicas) {
@@ -64,11 +52,7 @@ impl Cluster {
             let groups = node.groups.clone();
             tokio::spawn(async move { groups.repair_payloads().await });
         }
-        Cluster {
-            dirs,
-            nodes,
-            replicas,
-        }
+        Cluster { dirs, nodes, replicas }
     }
 
     fn path(&self, node: usize, name: &str) -> PathBuf {
@@ -100,14 +84,9 @@ impl Cluster {
 
     /// Runs a scrubber with a pause of an hour for ten simulated seconds.
     async fn scrub(&self, node: usize, bytes_per_second: u64) -> RepairStats {
-        let options = ScrubOptions {
-            bytes_per_second,
-            pause: Duration::from_secs(3_600),
-        };
+        let options = ScrubOptions { bytes_per_second, pause: Duration::from_secs(3_600) };
         let scrub = self.nodes[node].groups.scrub(self.dirs[node].path(), options);
-        tokio::time::timeout(Duration::from_secs(10), scrub)
-            .await
-            .unwrap_err();
+        tokio::time::timeout(Duration::from_secs(10), scrub).await.unwrap_err();
         self.stats(node)
     }
 
@@ -122,46 +101,21 @@ async fn a_receive_a_snapshot_and_a_comparison_repair_what_they_meet() {
     for (node, sequence) in [(0, 1), (0, 2), (1, 3), (2, 4)] {
         cluster.damage(node, sequence);
     }
-    let receive = Receive {
-        max: 10,
-        visibility_ms: 60_000,
-        ..Receive::default()
-    };
+    let receive = Receive { max: 10, visibility_ms: 60_000, ..Receive::default() };
     let QueueAnswer::Received(received) =
         propose(&cluster.replicas[0], QueueOp::Receive(receive)).await
     else {
         panic!("no messages")
     };
-    assert!(
-        received
-            .messages
-            .into_iter()
-            .map(|message| message.body)
-            .eq((1..=MESSAGES).map(body))
-    );
+    assert!(received.messages.into_iter().map(|message| message.body).eq((1..=MESSAGES).map(body)));
 
-    let request = pb::SnapshotRequest {
-        from: 3,
-        level: u32::MAX,
-        ..Default::default()
-    };
-    cluster.nodes[1]
-        .groups
-        .service(GROUP)
-        .read_snapshot(request)
-        .await
-        .unwrap();
+    let request = pb::SnapshotRequest { from: 3, level: u32::MAX, ..Default::default() };
+    cluster.nodes[1].groups.service(GROUP).read_snapshot(request).await.unwrap();
     assert_eq!([0, 1, 2].map(|node| cluster.stats(node).repaired), [2, 1, 0]);
 
     cluster.replicas[0].verify(Duration::ZERO).await.unwrap();
-    until("the comparison repairs nothing", || {
-        cluster.stats(2).repaired == 1
-    })
-    .await;
-    let digests = cluster
-        .replicas
-        .each_ref()
-        .map(|group| group.replica().read(Machine::digest));
+    until("the comparison repairs nothing", || cluster.stats(2).repaired == 1).await;
+    let digests = cluster.replicas.each_ref().map(|group| group.replica().read(Machine::digest));
     assert_eq!(digests, [digests[0]; 3]);
     assert!(cluster.replicas.iter().all(|group| group.fault().is_none()));
 }
@@ -176,10 +130,7 @@ async fn without_a_good_copy_only_reads_of_that_payload_fail() {
     assert!(cluster.replicas.iter().all(|group| group.fault().is_none()));
 
     cluster.damage(2, 2);
-    until("no repair is retried", || {
-        (0..3).all(|node| cluster.stats(node).unrepaired == 0)
-    })
-    .await;
+    until("no repair is retried", || (0..3).all(|node| cluster.stats(node).unrepaired == 0)).await;
     cluster.read(0, 2).await.unwrap();
 }
 
@@ -203,11 +154,7 @@ async fn a_torn_patch_is_written_again_and_goes_with_its_file() {
 async fn a_replica_of_another_epoch_gives_no_copy() {
     let cluster = Cluster::start().await;
     for (epoch, number, is_given) in [(0, 1, true), (1, 1, false), (0, u64::MAX, false)] {
-        let request = pb::PayloadRequest {
-            epoch,
-            number,
-            ..Default::default()
-        };
+        let request = pb::PayloadRequest { epoch, number, ..Default::default() };
         let reply = cluster.nodes[1].groups.service(GROUP).read_payload(request).await;
         assert_eq!(reply.is_ok(), is_given, "{reply:?}");
     }

@@ -48,10 +48,7 @@ pub(crate) fn listen() -> Port {
         ports.push(connect);
         ports.len() - 1
     });
-    Port {
-        address: format!("simulated:{port}"),
-        connections: Mutex::new(connections),
-    }
+    Port { address: format!("simulated:{port}"), connections: Mutex::new(connections) }
 }
 
 /// Connects to a [`Port`].

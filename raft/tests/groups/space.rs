@@ -39,12 +39,7 @@ async fn a_quiet_group_does_not_hold_the_log_of_a_busy_one() {
         }
     }
     // 400 kB were written to segments of 16 kB, of which 4 may be in use without further ado.
-    assert!(
-        worst <= 10,
-        "{worst} segments, {:?} {:?}",
-        quiet.progress(),
-        busy.progress()
-    );
+    assert!(worst <= 10, "{worst} segments, {:?} {:?}", quiet.progress(), busy.progress());
 
     // What went out of the log is in the checkpoints.
     groups.shutdown().await;

@@ -57,10 +57,7 @@ async fn lose_the_needed_follower(callers: u64) {
     let before = syncs();
     let mut sent = BATCHES + keep_busy(&leader, callers).await;
     let [of_two, of_three] = since(before);
-    assert!(
-        of_two.min(of_three) < BATCHES * 2 / 3,
-        "{of_two} and {of_three} syncs"
-    );
+    assert!(of_two.min(of_three) < BATCHES * 2 / 3, "{of_two} and {of_three} syncs");
     let spare = usize::from(of_three < of_two);
 
     let needed = if spare == 0 { three } else { two };

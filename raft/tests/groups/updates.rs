@@ -36,8 +36,7 @@ async fn each_worker_sees_each_update_once_and_no_quiet_replica() {
     assert_eq!(look(&mut second, &groups), (vec![1, 3], vec![2]));
     assert_eq!(look(&mut first, &groups), (vec![3], vec![2]));
 
-    busy.replica()
-        .fail(&std::io::Error::other("a block cannot be read"));
+    busy.replica().fail(&std::io::Error::other("a block cannot be read"));
     assert_eq!(look(&mut first, &groups), (vec![1], vec![]));
     first.include(GroupId(3));
     assert_eq!(look(&mut first, &groups), (vec![3], vec![]));
@@ -53,9 +52,7 @@ async fn a_quiet_replica_is_quarantined_when_it_breaks() {
     let (first, second) = (open(&groups, 1).await, open(&groups, 2).await);
     let broken = async {
         for group in [first, second] {
-            group
-                .replica()
-                .fail(&std::io::Error::other("a block cannot be read"));
+            group.replica().fail(&std::io::Error::other("a block cannot be read"));
             until("no quarantine", || groups.quarantine_of(group.id()).is_some()).await;
         }
     };

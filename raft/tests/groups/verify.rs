@@ -21,10 +21,7 @@ async fn compared(group: &Group, pass: Pass) -> Option<String> {
     });
     let compared = tokio::time::timeout(TIMEOUT, compared).await;
     compared.map(|seen| seen.divergence).unwrap_or_else(|_| {
-        panic!(
-            "{pass:?}, but {:?}",
-            (group.verification(), group.progress(), group.fault())
-        )
+        panic!("{pass:?}, but {:?}", (group.verification(), group.progress(), group.fault()))
     })
 }
 

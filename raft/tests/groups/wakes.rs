@@ -69,9 +69,7 @@ async fn a_node_hears_that_it_leads() {
     cluster::introduce(&nodes.iter().collect::<Vec<_>>());
     let groups = join_all(nodes.iter().map(cluster::open)).await;
     let groups: Vec<Arc<Group>> = groups.into_iter().map(Result::unwrap).collect();
-    let [first, second, _] = &groups[..] else {
-        unreachable!()
-    };
+    let [first, second, _] = &groups[..] else { unreachable!() };
     make_lead(first, &groups[1..]).await;
     let applied = second.wait_applied(first.progress().applied);
     tokio::time::timeout(TIMEOUT, applied).await.unwrap().unwrap();

@@ -18,12 +18,8 @@ use crate::rows::{counted_bytes, told};
 
 const GROUP: GroupId = GroupId(7);
 /// So small that chunks and files come and go all the time.
-const OPTIONS: BlobOptions = BlobOptions {
-    bytes_min: 600,
-    chunk_span: 6,
-    file_bytes: 3_000,
-    front: 2,
-};
+const OPTIONS: BlobOptions =
+    BlobOptions { bytes_min: 600, chunk_span: 6, file_bytes: 3_000, front: 2 };
 
 fn open(rows: &Arc<MemoryStore>, directory: &Path) -> BlobStore {
     let rows: Arc<dyn Store> = rows.clone();
@@ -48,11 +44,7 @@ pub(crate) struct Checkpoints {
 impl Checkpoints {
     pub(crate) fn new(seed: u64) -> Checkpoints {
         let directory = tempfile::tempdir().expect("there is room");
-        let options = BlobOptions {
-            chunk_span: 300,
-            file_bytes: 100_000,
-            ..OPTIONS
-        };
+        let options = BlobOptions { chunk_span: 300, file_bytes: 100_000, ..OPTIONS };
         let rows = Arc::new(MemoryStore::default());
         let store = BlobStore::open(rows, Arc::new(StdDisk), directory.path(), options);
         Checkpoints {
@@ -78,10 +70,7 @@ impl Checkpoints {
 
 /// Gives the store a state in parts, in which some rows come twice and some only to go again.
 fn put_together(store: &BlobStore, random: &mut Random, rows: Vec<Row>) -> Machine {
-    let mut part = Delta {
-        clear: true,
-        ..Delta::default()
-    };
+    let mut part = Delta { clear: true, ..Delta::default() };
     let mut again: Vec<Row> = Vec::new();
     for row in rows {
         if random.chance(20) {
@@ -93,16 +82,10 @@ fn put_together(store: &BlobStore, random: &mut Random, rows: Vec<Row>) -> Machi
             store.stage(GROUP, part).expect("the store works");
             for row in again.drain(..) {
                 if random.chance(50) {
-                    let gone = Delta {
-                        deletes: vec![row.key.clone()],
-                        ..Delta::default()
-                    };
+                    let gone = Delta { deletes: vec![row.key.clone()], ..Delta::default() };
                     store.stage(GROUP, gone).expect("the store works");
                 }
-                let back = Delta {
-                    puts: vec![row],
-                    ..Delta::default()
-                };
+                let back = Delta { puts: vec![row], ..Delta::default() };
                 store.stage(GROUP, back).expect("the store works");
             }
         }
@@ -159,11 +142,7 @@ fn payloads_in_files_are_the_same_payloads() {
             replies.iter().for_each(|reply| history.learn(reply));
             assert_eq!(told(with_blobs.apply(&batch)), told(replies), "seed {seed}");
             // It is the same wherever the payloads are.
-            assert_eq!(
-                with_blobs.message_bytes(),
-                counted_bytes(&with_blobs),
-                "seed {seed}"
-            );
+            assert_eq!(with_blobs.message_bytes(), counted_bytes(&with_blobs), "seed {seed}");
             assert_eq!(with_blobs.message_bytes(), plain.message_bytes(), "seed {seed}");
             log.push(batch);
             if random.chance(20) {
@@ -174,16 +153,8 @@ fn payloads_in_files_are_the_same_payloads() {
                 with_blobs.release(stored, OPTIONS.front);
                 log.clear();
                 most = most.max(files(dir.path()));
-                assert_eq!(
-                    with_blobs.digest(),
-                    plain.digest(),
-                    "seed {seed}: after a checkpoint"
-                );
-                assert_eq!(
-                    load(&store).digest(),
-                    plain.digest(),
-                    "seed {seed}: as it is loaded"
-                );
+                assert_eq!(with_blobs.digest(), plain.digest(), "seed {seed}: after a checkpoint");
+                assert_eq!(load(&store).digest(), plain.digest(), "seed {seed}: as it is loaded");
             }
             if begun && random.chance(3) {
                 with_blobs = install(&store, &mut random, &plain);

@@ -69,12 +69,7 @@ impl History {
         self.fresh = commands.len();
         commands.extend(self.last.take().filter(|_| self.random.chance(30)));
         self.last = commands.first().cloned();
-        Batch {
-            now_ms: self.now,
-            seed: self.random.bits(),
-            commands,
-            ..Batch::default()
-        }
+        Batch { now_ms: self.now, seed: self.random.bits(), commands, ..Batch::default() }
     }
 
     /// How many commands of the last batch were new; those behind them repeat an earlier call.
@@ -118,11 +113,7 @@ impl History {
             8..10 => CatalogOp::SetAttributes(SetAttributes {
                 key: Some(key),
                 changes: attributes,
-                version: if self.random.chance(20) {
-                    self.random.below(99)
-                } else {
-                    0
-                },
+                version: if self.random.chance(20) { self.random.below(99) } else { 0 },
             }),
             10 => CatalogOp::TagResource(TagResource {
                 key: Some(key),
@@ -160,15 +151,9 @@ impl History {
                 name: format!("u{}", self.random.below(4)),
             };
             match self.random.below(8) {
-                0 => transaction.reads.push(RecordRead {
-                    key: Some(key),
-                    version: 0,
-                }),
+                0 => transaction.reads.push(RecordRead { key: Some(key), version: 0 }),
                 1 => transaction.ranges.push(RangeRead {
-                    first: Some(ResourceKey {
-                        name: String::new(),
-                        ..key
-                    }),
+                    first: Some(ResourceKey { name: String::new(), ..key }),
                     count_max: Some(self.random.below(5)),
                     version_max: Some(self.random.below(500)),
                 }),
@@ -215,10 +200,7 @@ impl History {
     fn cluster_op(&mut self) -> CatalogOp {
         let node_id = self.random.below(7);
         match self.random.below(16) {
-            0..2 => CatalogOp::DrainNode(DrainNode {
-                node_id,
-                drain: self.random.chance(60),
-            }),
+            0..2 => CatalogOp::DrainNode(DrainNode { node_id, drain: self.random.chance(60) }),
             2 => CatalogOp::RemoveNode(RemoveNode { node_id }),
             3 => CatalogOp::AdmitNode(AdmitNode {
                 node: self.random.chance(90).then(|| NodeRecord {
@@ -246,14 +228,12 @@ impl History {
                 epoch: 1 + self.random.below(2),
                 begins_empty: self.random.chance(3),
             }),
-            14 if self.random.chance(5) => CatalogOp::EnterEpoch(EnterEpoch {
-                epoch: self.random.below(3),
-            }),
+            14 if self.random.chance(5) => {
+                CatalogOp::EnterEpoch(EnterEpoch { epoch: self.random.below(3) })
+            }
             _ => CatalogOp::CloseReplicas(CloseReplicas {
                 node_id,
-                groups: (0..self.random.below(20))
-                    .map(|_| self.random.below(40))
-                    .collect(),
+                groups: (0..self.random.below(20)).map(|_| self.random.below(40)).collect(),
             }),
         }
     }

@@ -43,9 +43,7 @@ fn documents_say_what_was_done() {
 
 /// What a command that was not rejected comes to.
 fn note(labels: &mut Labels, op: CatalogOp, reply: Reply) {
-    let answer = reply
-        .message::<CatalogReply>()
-        .and_then(|reply| reply.answer.as_ref());
+    let answer = reply.message::<CatalogReply>().and_then(|reply| reply.answer.as_ref());
     let answer = answer.unwrap_or_else(|| panic!("{op:?}: {reply:?}"));
     if matches!(answer, CatalogAnswer::Rejected(_)) {
         return;

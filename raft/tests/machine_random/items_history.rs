@@ -20,11 +20,7 @@ pub(crate) struct History {
 
 impl History {
     pub(crate) fn new(seed: u64) -> History {
-        History {
-            random: Random(seed),
-            now: 1_000,
-            last: None,
-        }
+        History { random: Random(seed), now: 1_000, last: None }
     }
 
     pub(crate) fn next_batch(&mut self) -> Batch {
@@ -40,10 +36,7 @@ impl History {
     }
 
     pub(crate) fn learn(&mut self, reply: &Reply) {
-        match reply
-            .message::<ItemsReply>()
-            .and_then(|reply| reply.answer.as_ref())
-        {
+        match reply.message::<ItemsReply>().and_then(|reply| reply.answer.as_ref()) {
             Some(ItemsAnswer::Written(item)) => self.last = Some(item.clone()),
             Some(ItemsAnswer::Conflict(conflict)) => self.last = conflict.item.clone(),
             _ => {}

@@ -63,9 +63,7 @@ fn read(
         let mut has_failed = false;
         while !parts.is_done() {
             let rows = machine.next_rows(&mut parts, 200);
-            receiver
-                .rows
-                .extend(rows.into_iter().map(|row| (row.key, row.value.encode())));
+            receiver.rows.extend(rows.into_iter().map(|row| (row.key, row.value.encode())));
             apply(&mut machine, random.below(3));
             if random.chance(10) {
                 let delta = machine.take_delta();
@@ -93,9 +91,7 @@ fn a_queue_that_is_read_in_parts_is_the_one_of_the_last_cut() {
     for seed in SEEDS {
         let history = std::cell::RefCell::new(queue_history::History::travelling(seed));
         let next = || history.borrow_mut().next_batch().1;
-        complete += read(MachineKind::Queue, seed, next, |reply| {
-            history.borrow_mut().learn(reply)
-        });
+        complete += read(MachineKind::Queue, seed, next, |reply| history.borrow_mut().learn(reply));
     }
     assert!(complete > SEEDS.count() * 10, "only {complete}");
 }
@@ -106,9 +102,7 @@ fn a_topic_that_is_read_in_parts_is_the_one_of_the_last_cut() {
     for seed in SEEDS {
         let history = std::cell::RefCell::new(topic_history::History::new(seed));
         let next = || history.borrow_mut().next_batch();
-        complete += read(MachineKind::Topic, seed, next, |reply| {
-            history.borrow_mut().learn(reply)
-        });
+        complete += read(MachineKind::Topic, seed, next, |reply| history.borrow_mut().learn(reply));
     }
     assert!(complete > SEEDS.count() * 10, "only {complete}");
 }
@@ -129,9 +123,7 @@ fn items_that_are_read_in_parts_are_those_of_the_last_cut() {
     for seed in SEEDS {
         let history = std::cell::RefCell::new(items_history::History::new(seed));
         let next = || history.borrow_mut().next_batch();
-        complete += read(MachineKind::Items, seed, next, |reply| {
-            history.borrow_mut().learn(reply)
-        });
+        complete += read(MachineKind::Items, seed, next, |reply| history.borrow_mut().learn(reply));
     }
     assert!(complete > SEEDS.count() * 10, "only {complete}");
 }
@@ -161,10 +153,7 @@ fn parts_of_a_catalog_are_bounded_and_have_each_row_once() {
             let rows = machine.next_rows(&mut parts, BYTES_MAX);
             // The counters come on top of the first part, and the last row may reach beyond it.
             let between = rows.iter().skip(1).rev().skip(1);
-            assert!(
-                between.map(Row::approximate_bytes).sum::<usize>() < BYTES_MAX,
-                "seed {seed}"
-            );
+            assert!(between.map(Row::approximate_bytes).sum::<usize>() < BYTES_MAX, "seed {seed}");
             keys.extend(rows.into_iter().map(|row| row.key));
         }
         let mut all: Vec<Bytes> = machine.rows().into_iter().map(|row| row.key).collect();

@@ -18,13 +18,8 @@ type Rows = BTreeMap<Bytes, Bytes>;
 
 fn rows_of(machine: &Machine) -> Rows {
     let rows = machine.rows();
-    assert!(
-        rows.is_sorted_by(|left, right| left.key < right.key),
-        "rows are not in order"
-    );
-    rows.into_iter()
-        .map(|row| (row.key, row.value.encode()))
-        .collect()
+    assert!(rows.is_sorted_by(|left, right| left.key < right.key), "rows are not in order");
+    rows.into_iter().map(|row| (row.key, row.value.encode())).collect()
 }
 
 fn load(kind: MachineKind, rows: &Rows) -> Machine {
@@ -84,9 +79,7 @@ fn run(seed: u64, kind: MachineKind, batches: impl IntoIterator<Item = Batch>) {
             assert_eq!(machine.message_bytes(), counted_bytes(machine), "seed {seed}");
         }
         // A portion of a cut, with more applied before the rest.
-        let portion = random
-            .chance(30)
-            .then(|| restarted.cut_some(random.below(6) as usize));
+        let portion = random.chance(30).then(|| restarted.cut_some(random.below(6) as usize));
         if let Some(portion) = portion.flatten() {
             unwritten = std::mem::take(&mut unwritten).then(portion);
         }
@@ -97,11 +90,7 @@ fn run(seed: u64, kind: MachineKind, batches: impl IntoIterator<Item = Batch>) {
                 continue;
             }
             store(&mut stored, delta);
-            assert_eq!(
-                stored,
-                rows_of(&plain),
-                "seed {seed}: the deltas give another state"
-            );
+            assert_eq!(stored, rows_of(&plain), "seed {seed}: the deltas give another state");
             let again = store(&mut stored, restarted.take_delta());
             assert_eq!(again, 0, "seed {seed}: a delta without changes");
         }
@@ -136,14 +125,9 @@ fn queues_with_bursts_are_what_their_rows_say() {
         let mut guide = Machine::new(MachineKind::Queue);
         let raise = QueueCommand {
             invocation: Bytes::new(),
-            op: Some(QueueOp::SetLevel(SetLevel {
-                to: 8 + seed as u32 % 2,
-            })),
+            op: Some(QueueOp::SetLevel(SetLevel { to: 8 + seed as u32 % 2 })),
         };
-        let first = Batch {
-            commands: vec![raise.encode_to_vec().into()],
-            ..Batch::default()
-        };
+        let first = Batch { commands: vec![raise.encode_to_vec().into()], ..Batch::default() };
         guide.apply(&first);
         let batches = (0..40).map(|_| {
             let (_, batch) = history.next_batch();
@@ -169,18 +153,12 @@ fn catalogs_with_transactions_are_what_their_rows_say() {
         let mut history = catalog_history::History::with_transactions(seed);
         let mut guide = Machine::new(MachineKind::Catalog);
         let batches = (0..40).map(|_| history.next_batch());
-        run(
-            seed,
-            MachineKind::Catalog,
-            batches.inspect(|batch| drop(guide.apply(batch))),
-        );
+        run(seed, MachineKind::Catalog, batches.inspect(|batch| drop(guide.apply(batch))));
         // The totals are in no row: a loaded catalog counts them anew.
         let of_records = |machine: &Machine| machine.memory_bytes() - machine.remembered().bytes;
         let loaded = load(MachineKind::Catalog, &rows_of(&guide));
         assert_eq!(of_records(&guide), of_records(&loaded), "seed {seed}");
-        users += guide
-            .as_catalog()
-            .map_or(0, |catalog| catalog.all(ResourceType::User).count());
+        users += guide.as_catalog().map_or(0, |catalog| catalog.all(ResourceType::User).count());
     }
     assert!(users > SEEDS.count(), "the histories are too tame");
 }
@@ -230,20 +208,13 @@ fn a_delta_is_as_small_as_the_changes() {
     for _ in 0..400 {
         let (_, batch) = history.next_batch();
         commands += batch.commands.len();
-        machine
-            .apply(&batch)
-            .iter()
-            .for_each(|reply| history.learn(reply));
+        machine.apply(&batch).iter().for_each(|reply| history.learn(reply));
         largest = largest.max(machine.rows().len());
         store(&mut stored, machine.take_delta());
     }
     assert!(largest > 60, "the state never grew: {largest} rows");
     let (_, batch) = history.next_batch();
-    machine.apply(&Batch {
-        commands: batch.commands[..1].to_vec(),
-        now_ms: 0,
-        ..batch
-    });
+    machine.apply(&Batch { commands: batch.commands[..1].to_vec(), now_ms: 0, ..batch });
     let last = store(&mut stored, machine.take_delta());
     // At most ten messages, the answer, and the meta row.
     assert!(last <= 12, "{last} rows for one of {commands} commands");
@@ -261,34 +232,19 @@ fn damaged_rows_are_rejected() {
         }
     }
     let rows = rows_of(&machine);
-    assert!(
-        Machine::load(MachineKind::Queue, Rows::new()).is_err(),
-        "no rows at all"
-    );
-    assert!(
-        Machine::load(MachineKind::Catalog, rows.clone()).is_err(),
-        "of another machine"
-    );
+    assert!(Machine::load(MachineKind::Queue, Rows::new()).is_err(), "no rows at all");
+    assert!(Machine::load(MachineKind::Catalog, rows.clone()).is_err(), "of another machine");
     let mut damaged = rows.clone();
     damaged.insert(Bytes::from_static(&[0x7f]), Bytes::new());
-    assert!(
-        Machine::load(MachineKind::Queue, damaged).is_err(),
-        "an unknown table"
-    );
+    assert!(Machine::load(MachineKind::Queue, damaged).is_err(), "an unknown table");
     let answers: Vec<Bytes> = rows.keys().filter(|key| key[0] == 2).cloned().collect();
     let mut damaged = rows.clone();
     damaged.remove(&answers[1]);
-    assert!(
-        Machine::load(MachineKind::Queue, damaged).is_err(),
-        "a gap in the window"
-    );
+    assert!(Machine::load(MachineKind::Queue, damaged).is_err(), "a gap in the window");
     let message = rows.iter().find(|(key, _)| key[0] == 0x21);
     let (key, value) = message.expect("there are messages");
     let twice = rows.clone().into_iter().chain([(key.clone(), value.clone())]);
-    assert!(
-        Machine::load(MachineKind::Queue, twice).is_err(),
-        "a message twice"
-    );
+    assert!(Machine::load(MachineKind::Queue, twice).is_err(), "a message twice");
     let mut damaged = rows;
     damaged.insert(Bytes::from_static(&[1]), Bytes::from_static(b"\x08\x63"));
     assert!(Machine::load(MachineKind::Queue, damaged).is_err(), "format 99");

@@ -17,10 +17,7 @@ use crate::random::Random;
 const VISIBILITY_MS: u64 = 1_000;
 
 pub(crate) fn apply(machine: &mut Machine, now_ms: u64, op: QueueOp) -> QueueAnswer {
-    let command = QueueCommand {
-        op: Some(op),
-        ..QueueCommand::default()
-    };
+    let command = QueueCommand { op: Some(op), ..QueueCommand::default() };
     let batch = Batch {
         now_ms,
         seed: now_ms,
@@ -28,30 +25,19 @@ pub(crate) fn apply(machine: &mut Machine, now_ms: u64, op: QueueOp) -> QueueAns
         ..Batch::default()
     };
     let reply = machine.apply(&batch).pop().expect("a reply for each command");
-    let answer = reply
-        .message::<QueueReply>()
-        .and_then(|reply| reply.answer.clone());
+    let answer = reply.message::<QueueReply>().and_then(|reply| reply.answer.clone());
     answer.unwrap_or_else(|| panic!("{reply:?}"))
 }
 
 pub(crate) fn new_queue(fifo: bool) -> Machine {
     let mut machine = Machine::new(MachineKind::Queue);
-    let settings = Configure {
-        version: 1,
-        fifo,
-        retention_ms: 345_600_000,
-        ..Default::default()
-    };
+    let settings = Configure { version: 1, fifo, retention_ms: 345_600_000, ..Default::default() };
     apply(&mut machine, 0, QueueOp::Configure(settings));
     machine
 }
 
 fn receive(machine: &mut Machine, now: u64, max: u32) -> Received {
-    let receive = Receive {
-        max,
-        visibility_ms: VISIBILITY_MS,
-        ..Receive::default()
-    };
+    let receive = Receive { max, visibility_ms: VISIBILITY_MS, ..Receive::default() };
     match apply(machine, now, QueueOp::Receive(receive)) {
         QueueAnswer::Received(received) => received,
         other => panic!("{other:?}"),
@@ -59,13 +45,7 @@ fn receive(machine: &mut Machine, now: u64, max: u32) -> Received {
 }
 
 pub(crate) fn delete(machine: &mut Machine, now: u64, receipt: Receipt) {
-    apply(
-        machine,
-        now,
-        QueueOp::Delete(Delete {
-            receipts: vec![receipt],
-        }),
-    );
+    apply(machine, now, QueueOp::Delete(Delete { receipts: vec![receipt] }));
 }
 
 /// Consumers that die at random: each message is deleted once, none is lost, none comes after its
@@ -82,21 +62,9 @@ fn standard_queues_lose_nothing() {
             now += random.below(200);
             if sent.len() < 300 {
                 let delay_ms = if random.chance(20) { random.below(2_000) } else { 0 };
-                let entry = SendEntry {
-                    body: "x".into(),
-                    delay_ms,
-                    ..SendEntry::default()
-                };
-                let answer = apply(
-                    &mut machine,
-                    now,
-                    QueueOp::Send(Send {
-                        entries: vec![entry],
-                    }),
-                );
-                let QueueAnswer::Sent(entries) = answer else {
-                    panic!("{answer:?}")
-                };
+                let entry = SendEntry { body: "x".into(), delay_ms, ..SendEntry::default() };
+                let answer = apply(&mut machine, now, QueueOp::Send(Send { entries: vec![entry] }));
+                let QueueAnswer::Sent(entries) = answer else { panic!("{answer:?}") };
                 sent.extend(entries.entries.iter().map(|entry| entry.sequence));
             }
             let max = random.below(10) as u32 + 1;
@@ -131,13 +99,7 @@ fn fifo_groups_keep_their_order_and_lock() {
                 deduplication_id: number.to_string(),
                 ..SendEntry::default()
             };
-            apply(
-                &mut machine,
-                1,
-                QueueOp::Send(Send {
-                    entries: vec![entry],
-                }),
-            );
+            apply(&mut machine, 1, QueueOp::Send(Send { entries: vec![entry] }));
         }
         let mut done: BTreeMap<String, Vec<u64>> = BTreeMap::new();
         // In each group: what is held and until when.
@@ -145,8 +107,7 @@ fn fifo_groups_keep_their_order_and_lock() {
         let (mut now, mut before_others) = (1_000, 0);
         while done.values().map(Vec::len).sum::<usize>() < 300 {
             now += random.below(300);
-            held.values_mut()
-                .for_each(|held| held.retain(|_, until| *until > now));
+            held.values_mut().for_each(|held| held.retain(|_, until| *until > now));
             let earlier = held.clone();
             let max = random.below(10) as u32 + 1;
             let received = receive(&mut machine, now, max);
@@ -158,10 +119,7 @@ fn fifo_groups_keep_their_order_and_lock() {
                 let others = earlier.get(&group).into_iter().flat_map(BTreeMap::keys);
                 let first = others.min().copied().unwrap_or(u64::MAX);
                 let is_free = first == u64::MAX || level == 8 && receipt.sequence < first;
-                assert!(
-                    is_free,
-                    "seed {seed}, level {level}: {group} is locked by {first}"
-                );
+                assert!(is_free, "seed {seed}, level {level}: {group} is locked by {first}");
                 before_others += usize::from(first < u64::MAX);
                 let holds = held.entry(group.clone()).or_default();
                 holds.insert(receipt.sequence, now + VISIBILITY_MS);
@@ -189,12 +147,7 @@ fn fifo_groups_keep_their_order_and_lock() {
 
 /// Hides a message for longer.
 fn extend(machine: &mut Machine, now: u64, receipt: Receipt) {
-    let entry = VisibilityEntry {
-        receipt: Some(receipt),
-        visibility_ms: 3 * VISIBILITY_MS,
-    };
-    let change = ChangeVisibility {
-        entries: vec![entry],
-    };
+    let entry = VisibilityEntry { receipt: Some(receipt), visibility_ms: 3 * VISIBILITY_MS };
+    let change = ChangeVisibility { entries: vec![entry] };
     apply(machine, now, QueueOp::ChangeVisibility(change));
 }

@@ -34,10 +34,7 @@ impl History {
 
     /// Now and then, the shard takes only so much in a second.
     pub(crate) fn with_limits(self) -> History {
-        History {
-            with_limits: true,
-            ..self
-        }
+        History { with_limits: true, ..self }
     }
 
     /// Some records are large.
@@ -108,10 +105,7 @@ impl History {
         let mut entries: Vec<RecordEntry> = (0..count).map(|number| self.entry(number)).collect();
         if self.random.chance(self.large) {
             let data = vec![b'l'; self.random.below(700 << 10) as usize];
-            entries.push(RecordEntry {
-                data: data.into(),
-                ..self.entry(count)
-            });
+            entries.push(RecordEntry { data: data.into(), ..self.entry(count) });
         }
         PutRecords { entries }
     }

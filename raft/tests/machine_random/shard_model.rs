@@ -158,10 +158,7 @@ impl Model {
 
     /// Checks what the machine says of itself.
     fn check_span(&self, span: &Span, now: u64) {
-        let everything = ReadRecords {
-            records_max: 1,
-            ..ReadRecords::default()
-        };
+        let everything = ReadRecords { records_max: 1, ..ReadRecords::default() };
         let end = self.records.len() as u64;
         let kept = self.read(&everything, now).records;
         let first = kept.first().map_or(end, |record| record.index);
@@ -191,10 +188,7 @@ struct Replica {
 
 fn open(rows: &Arc<MemoryStore>, directory: &Path) -> BlobStore {
     let rows: Arc<dyn Store> = rows.clone();
-    let options = BlobOptions {
-        file_bytes: 1 << 20,
-        ..BlobOptions::default()
-    };
+    let options = BlobOptions { file_bytes: 1 << 20, ..BlobOptions::default() };
     BlobStore::open(rows, Arc::new(StdDisk), directory, options).expect("the directory can be read")
 }
 
@@ -213,10 +207,7 @@ impl Replica {
     fn checkpoint(&mut self, is_first: bool) {
         let mut delta = self.machine.take_delta();
         delta.clear |= is_first;
-        let stored = self
-            .store
-            .write(GROUP, Bytes::new(), delta)
-            .expect("the store works");
+        let stored = self.store.write(GROUP, Bytes::new(), delta).expect("the store works");
         for (number, _) in &stored {
             assert!(*number >= self.stored_end, "block {number} is written twice");
             self.stored_end = number + 1;

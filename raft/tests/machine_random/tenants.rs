@@ -22,23 +22,13 @@ struct Shop {
 
 impl Shop {
     fn new() -> Shop {
-        Shop {
-            machine: new_queue(false),
-            now: 1_000,
-            work: VecDeque::new(),
-            served: Vec::new(),
-        }
+        Shop { machine: new_queue(false), now: 1_000, work: VecDeque::new(), served: Vec::new() }
     }
 
     fn send(&mut self, tenant: &str, count: usize) {
-        let entry = SendEntry {
-            body: "x".into(),
-            group: tenant.to_owned(),
-            ..SendEntry::default()
-        };
-        let send = Send {
-            entries: vec![entry; count],
-        };
+        let entry =
+            SendEntry { body: "x".into(), group: tenant.to_owned(), ..SendEntry::default() };
+        let send = Send { entries: vec![entry; count] };
         apply(&mut self.machine, self.now, QueueOp::Send(send));
     }
 
@@ -50,15 +40,9 @@ impl Shop {
             self.now = self.now.max(done);
             delete(&mut self.machine, self.now, receipt);
         }
-        let receive = Receive {
-            max,
-            visibility_ms: 43_200_000,
-            ..Receive::default()
-        };
+        let receive = Receive { max, visibility_ms: 43_200_000, ..Receive::default() };
         let answer = apply(&mut self.machine, self.now, QueueOp::Receive(receive));
-        let QueueAnswer::Received(received) = answer else {
-            panic!("{answer:?}")
-        };
+        let QueueAnswer::Received(received) = answer else { panic!("{answer:?}") };
         for message in received.messages {
             let done = self.now + duration(&message.group);
             self.work.push_back((done, message.receipt.expect("a receipt")));
@@ -124,10 +108,7 @@ fn tenants_with_as_much_to_do_share_alike() {
             *shares.entry(tenant).or_default() += 1;
         }
         assert_eq!(shares.len(), 4, "seed {seed}");
-        assert!(
-            shares.values().all(|share| (150..250).contains(share)),
-            "seed {seed}: {shares:?}"
-        );
+        assert!(shares.values().all(|share| (150..250).contains(share)), "seed {seed}: {shares:?}");
     }
 }
 
@@ -142,11 +123,7 @@ fn nobody_starves() {
     let before = shop.served.len();
     let mut number = 0;
     while shop.served[before..].iter().all(|tenant| tenant != "stuck") {
-        assert!(
-            shop.served.len() - before <= 101,
-            "stuck has waited for all of {:?}",
-            shop.served
-        );
+        assert!(shop.served.len() - before <= 101, "stuck has waited for all of {:?}", shop.served);
         number += 1;
         shop.send(&format!("other-{number}"), 1);
         shop.send("", 1);

@@ -76,11 +76,7 @@ impl Twins {
     }
 
     fn batch(&self, after_ms: u64, command: Bytes) -> Batch {
-        Batch {
-            now_ms: self.plain.now().0 + after_ms,
-            commands: vec![command],
-            ..Batch::default()
-        }
+        Batch { now_ms: self.plain.now().0 + after_ms, commands: vec![command], ..Batch::default() }
     }
 
     fn command(&mut self, after_ms: u64, command: Bytes) -> Reply {
@@ -99,9 +95,7 @@ impl Twins {
         }
         let objects = self.tiered.objects().unwrap();
         self.bucket.retain(|id, _| !objects.is_garbage(*id));
-        let sizes = objects
-            .from(0)
-            .map(|object| self.bucket[&object.id].0.len() as u64);
+        let sizes = objects.from(0).map(|object| self.bucket[&object.id].0.len() as u64);
         assert_eq!(sizes.sum::<u64>(), objects.bytes());
         if self.random.chance(20) {
             self.checkpoint(false);
@@ -140,8 +134,7 @@ impl Twins {
     fn checkpoint(&mut self, is_first: bool) {
         let mut delta = self.tiered.take_delta();
         delta.clear |= is_first;
-        self.tiered
-            .release(self.store.write(GROUP, Bytes::new(), delta).unwrap(), 0);
+        self.tiered.release(self.store.write(GROUP, Bytes::new(), delta).unwrap(), 0);
         if self.random.chance(30) {
             let (kind, digest) = (self.tiered.kind(), self.tiered.digest());
             let (mut cursor, mut rows) = (self.tiered.scan(), Vec::<Row>::new());
@@ -198,25 +191,14 @@ impl Twins {
         };
         let found = self.read(self.tiered.as_shard().unwrap().read(&question, now));
         question.records_max = (found.records.len() as u32).clamp(1, question.records_max);
-        let all = self
-            .plain
-            .as_shard()
-            .unwrap()
-            .read(&question, now)
-            .read()
-            .unwrap();
+        let all = self.plain.as_shard().unwrap().read(&question, now).read().unwrap();
         assert!(found.records == all.records, "{question:?}");
-        assert_eq!(
-            (found.next, found.next_arrived_ms),
-            (all.next, all.next_arrived_ms)
-        );
+        assert_eq!((found.next, found.next_arrived_ms), (all.next, all.next_arrived_ms));
         (found.next_arrived_ms > 0).then_some(found.next)
     }
 
     fn video(&mut self, op: VideoOp) -> VideoReply {
-        self.command(1_000, VideoCommand::encoded(op))
-            .into_message()
-            .unwrap()
+        self.command(1_000, VideoCommand::encoded(op)).into_message().unwrap()
     }
 
     fn compare_video(&mut self, op: &VideoOp) {
@@ -226,11 +208,7 @@ impl Twins {
 }
 
 fn keeping(retention_ms: u64) -> Configure {
-    Configure {
-        version: 99,
-        retention_ms,
-        ..Configure::default()
-    }
+    Configure { version: 99, retention_ms, ..Configure::default() }
 }
 
 #[test]
@@ -258,10 +236,7 @@ fn a_buffer_keeps_objects_until_its_cursors_pass_them() {
             data: vec![7; 200 << 10].into(),
             number: 0,
         };
-        let entries = Entries {
-            records: vec![record],
-            are_envelopes: false,
-        };
+        let entries = Entries { records: vec![record], are_envelopes: false };
         for _ in 0..25 {
             twins.command(5_000, ShardCommand::own(ShardOp::Append(entries.clone())));
         }
@@ -269,11 +244,7 @@ fn a_buffer_keeps_objects_until_its_cursors_pass_them() {
             twins.compare_records(index, 0);
             let advance = Advance {
                 revision: index,
-                done: Some(Portion {
-                    end: index + 1,
-                    records: 1,
-                    ..Portion::default()
-                }),
+                done: Some(Portion { end: index + 1, records: 1, ..Portion::default() }),
                 ..Advance::default()
             };
             twins.command(5_000, ShardCommand::own(ShardOp::Advance(advance)));
@@ -311,11 +282,7 @@ fn video_is_listed_and_read_across_the_border() {
             let part = twins.random.pick(&parts).unwrap();
             twins.compare_video(part);
             let select = Select::ALL.positions(twins.random.below(step + 1)..);
-            twins.compare_video(&VideoOp::List(List {
-                select,
-                limit: 9,
-                ..List::default()
-            }));
+            twins.compare_video(&VideoOp::List(List { select, limit: 9, ..List::default() }));
         }
         twins.command(200_000, Bytes::new());
     });
@@ -326,17 +293,11 @@ fn an_archive_is_replayed_across_the_border() {
     const ARCHIVE_MS: u64 = 900_000;
     for_seeds(MachineKind::Topic, 1_000, |seed, twins| {
         let encode = |op| {
-            let command = topic::TopicCommand {
-                invocation: Bytes::new(),
-                op: Some(op),
-            };
+            let command = topic::TopicCommand { invocation: Bytes::new(), op: Some(op) };
             Bytes::from(command.encode_to_vec())
         };
-        let settings = topic::Configure {
-            version: 99,
-            archive_ms: ARCHIVE_MS,
-            ..Default::default()
-        };
+        let settings =
+            topic::Configure { version: 99, archive_ms: ARCHIVE_MS, ..Default::default() };
         twins.command(0, encode(topic::TopicOp::Configure(settings)));
         let mut history = topic_history::History::new(seed);
         for step in 0..200 {
@@ -347,11 +308,7 @@ fn an_archive_is_replayed_across_the_border() {
                 twins.recover();
             }
             let state = twins.plain.as_topic().unwrap();
-            let round = topic::Advance {
-                round: state.round(),
-                to: u64::MAX,
-                ..Default::default()
-            };
+            let round = topic::Advance { round: state.round(), to: u64::MAX, ..Default::default() };
             twins.command(0, encode(topic::TopicOp::Advance(round)));
 
             // The readers are lagging subscribers, and one that starts at a time.

@@ -50,19 +50,11 @@ impl History {
         }
         commands.extend(self.last.take().filter(|_| self.random.chance(30)));
         self.last = commands.get(1).cloned();
-        Batch {
-            now_ms: self.now,
-            seed: self.random.bits(),
-            commands,
-            ..Batch::default()
-        }
+        Batch { now_ms: self.now, seed: self.random.bits(), commands, ..Batch::default() }
     }
 
     pub(crate) fn learn(&mut self, reply: &Reply) {
-        match reply
-            .message::<TopicReply>()
-            .and_then(|reply| reply.answer.as_ref())
-        {
+        match reply.message::<TopicReply>().and_then(|reply| reply.answer.as_ref()) {
             Some(TopicAnswer::Subscription(subscription)) => self.ids.push(subscription.id.clone()),
             Some(TopicAnswer::Published(sent)) => {
                 let sequences = sent.entries.iter().map(|entry| entry.sequence);
@@ -94,10 +86,7 @@ impl History {
                     false => String::new(),
                 },
             }),
-            4 => TopicOp::List(List {
-                max: 5,
-                ..List::default()
-            }),
+            4 => TopicOp::List(List { max: 5, ..List::default() }),
             5 => TopicOp::Configure(Configure {
                 version: self.random.below(50),
                 deduplicate_by_group: self.random.chance(50),
@@ -137,9 +126,7 @@ impl History {
             },
             ..PublishEntry::default()
         });
-        Publish {
-            entries: entries.collect(),
-        }
+        Publish { entries: entries.collect() }
     }
 
     /// Rounds that are up to date, and others.

@@ -28,11 +28,7 @@ struct Replica {
 impl Replica {
     fn new(fifo: bool, level: u32) -> Replica {
         let directory = tempfile::tempdir().unwrap();
-        let options = BlobOptions {
-            bytes_min: 1,
-            file_bytes: 400_000,
-            ..BlobOptions::default()
-        };
+        let options = BlobOptions { bytes_min: 1, file_bytes: 400_000, ..BlobOptions::default() };
         let rows = Arc::new(MemoryStore::default());
         let mut replica = Replica {
             machine: Machine::new(MachineKind::Queue),
@@ -40,12 +36,8 @@ impl Replica {
             now_ms: 1_000,
             directory,
         };
-        let settings = Configure {
-            version: 1,
-            fifo,
-            retention_ms: RETENTION_MS,
-            ..Configure::default()
-        };
+        let settings =
+            Configure { version: 1, fifo, retention_ms: RETENTION_MS, ..Configure::default() };
         replica.write(Delta::whole(Vec::new()));
         replica.apply(None, QueueOp::SetLevel(SetLevel { to: level }));
         replica.apply(None, QueueOp::Configure(settings));
@@ -86,24 +78,14 @@ impl Replica {
 
     /// Releases in portions that do not match the chunks.
     fn write(&mut self, delta: Delta) {
-        for part in self
-            .store
-            .write(GROUP, Bytes::new(), delta)
-            .unwrap()
-            .chunks(1_000)
-        {
+        for part in self.store.write(GROUP, Bytes::new(), delta).unwrap().chunks(1_000) {
             self.machine.release(part.to_vec(), 0);
         }
     }
 
     fn restart(&mut self) {
         self.checkpoint();
-        self.machine = self
-            .store
-            .load_machine(GROUP, MachineKind::Queue)
-            .unwrap()
-            .unwrap()
-            .1;
+        self.machine = self.store.load_machine(GROUP, MachineKind::Queue).unwrap().unwrap().1;
     }
 }
 
@@ -152,11 +134,8 @@ fn every_kind_of_backlog_becomes_cold_and_is_delivered_in_order() {
             assert_eq!(state(&replica.machine), expected);
         }
         for batch in 0..MESSAGES / 10 {
-            let receive = QueueOp::Receive(Receive {
-                max: 10,
-                visibility_ms: 1_000,
-                ..Receive::default()
-            });
+            let receive =
+                QueueOp::Receive(Receive { max: 10, visibility_ms: 1_000, ..Receive::default() });
             let QueueAnswer::Received(received) = replica.apply(None, receive) else {
                 panic!("no messages");
             };

@@ -23,18 +23,11 @@ use super::disk::CrashDisk;
 
 const GROUP: GroupId = GroupId(7);
 const MESSAGES: usize = 40;
-const OPTIONS: BlobOptions = BlobOptions {
-    bytes_min: 1,
-    chunk_span: 8,
-    file_bytes: 1_000,
-    front: 0,
-};
+const OPTIONS: BlobOptions =
+    BlobOptions { bytes_min: 1, chunk_span: 8, file_bytes: 1_000, front: 0 };
 
 fn apply(machine: &mut Machine, op: QueueOp) -> Reply {
-    let command = QueueCommand {
-        invocation: Bytes::new(),
-        op: Some(op),
-    };
+    let command = QueueCommand { invocation: Bytes::new(), op: Some(op) };
     let batch = Batch {
         now_ms: 1_000,
         seed: 1,
@@ -45,11 +38,7 @@ fn apply(machine: &mut Machine, op: QueueOp) -> Reply {
 }
 
 fn receive(machine: &mut Machine) -> Reply {
-    let receive = Receive {
-        max: 10,
-        visibility_ms: 60_000,
-        ..Receive::default()
-    };
+    let receive = Receive { max: 10, visibility_ms: 60_000, ..Receive::default() };
     apply(machine, QueueOp::Receive(receive))
 }
 
@@ -98,14 +87,8 @@ fn a_reply_is_completed_from_files() {
 
 fn bodies(pending: &dyn PendingReply) -> Vec<Bytes> {
     let reply: QueueReply = pending.read().unwrap().into_message().unwrap();
-    let Some(QueueAnswer::Received(received)) = reply.answer else {
-        panic!("no messages")
-    };
-    received
-        .messages
-        .into_iter()
-        .map(|message| message.body)
-        .collect()
+    let Some(QueueAnswer::Received(received)) = reply.answer else { panic!("no messages") };
+    received.messages.into_iter().map(|message| message.body).collect()
 }
 
 fn expected(numbers: Range<usize>) -> Vec<Bytes> {
@@ -174,17 +157,11 @@ fn a_checkpoint_whose_payloads_cannot_be_found_is_put_aside_with_them() {
         assert_eq!(store.aside().len(), 1);
         drop(store);
         let store = BlobStore::open(rows, Arc::new(StdDisk), dir.path(), OPTIONS).unwrap();
-        assert_eq!(
-            files(dir.path()),
-            left,
-            "nothing goes before there is another state"
-        );
+        assert_eq!(files(dir.path()), left, "nothing goes before there is another state");
         // A whole state of another replica.
         let mut machine = Machine::new(MachineKind::Queue);
         machine.take_delta();
-        store
-            .write(GROUP, Bytes::new(), Delta::whole(machine.rows()))
-            .unwrap();
+        store.write(GROUP, Bytes::new(), Delta::whole(machine.rows())).unwrap();
         assert_eq!(store.aside(), []);
         assert_eq!(files(dir.path()), [] as [PathBuf; 0]);
     }
@@ -213,13 +190,9 @@ fn files_of_nobody_go_when_the_store_is_opened_or_the_group_is_loaded() {
 #[test]
 fn without_its_first_delta_there_is_nothing_to_build_on() {
     let dir = tempfile::tempdir().unwrap();
-    let store = BlobStore::open(
-        Arc::new(MemoryStore::default()),
-        Arc::new(StdDisk),
-        dir.path(),
-        OPTIONS,
-    )
-    .unwrap();
+    let store =
+        BlobStore::open(Arc::new(MemoryStore::default()), Arc::new(StdDisk), dir.path(), OPTIONS)
+            .unwrap();
     let mut machine = Machine::new(MachineKind::Queue);
     let delta = machine.take_delta();
     assert!(store.write(GROUP, Bytes::new(), delta).is_err());
@@ -271,10 +244,7 @@ pub(crate) fn space_is_given_back(file_bytes: u64, cipher: &Cipher) {
     for room in 0.. {
         let disk = CrashDisk::default().with_cipher(cipher.clone());
         let rows: Arc<dyn Store> = Arc::new(open_on(&disk).unwrap());
-        let options = BlobOptions {
-            file_bytes,
-            ..OPTIONS
-        };
+        let options = BlobOptions { file_bytes, ..OPTIONS };
         let store =
             BlobStore::open(rows, Arc::new(disk.clone()), Path::new("/letters"), options).unwrap();
         let store = store.with_cipher(disk.cipher());
@@ -315,10 +285,7 @@ pub(crate) fn space_is_given_back(file_bytes: u64, cipher: &Cipher) {
         write(false, 300).unwrap();
         let there = disk.paths();
         let mut before = files.iter().filter(payloads);
-        assert!(
-            before.all(|path| there.contains(path)),
-            "payloads were written again"
-        );
+        assert!(before.all(|path| there.contains(path)), "payloads were written again");
         let (header, loaded) = store.load_machine(GROUP, MachineKind::Queue).unwrap().unwrap();
         assert_eq!((&header[..], loaded.digest()), (&b"300"[..], machine.digest()));
         written += 1;
@@ -329,23 +296,15 @@ pub(crate) fn space_is_given_back(file_bytes: u64, cipher: &Cipher) {
 #[test]
 fn many_files_take_few_descriptors() {
     let dir = tempfile::tempdir().unwrap();
-    let options = BlobOptions {
-        chunk_span: 1,
-        file_bytes: 1,
-        ..OPTIONS
-    };
+    let options = BlobOptions { chunk_span: 1, file_bytes: 1, ..OPTIONS };
     let rows = Arc::new(MemoryStore::default());
     let store = BlobStore::open(rows, Arc::new(StdDisk), dir.path(), options).unwrap();
     let mut machine = Machine::new(MachineKind::Queue);
-    let entries = expected(0..200).into_iter().map(|body| SendEntry {
-        body,
-        ..SendEntry::default()
-    });
+    let entries =
+        expected(0..200).into_iter().map(|body| SendEntry { body, ..SendEntry::default() });
     let entries = entries.collect();
     apply(&mut machine, QueueOp::Send(Send { entries }));
-    store
-        .write(GROUP, Bytes::new(), Delta::whole(machine.rows()))
-        .unwrap();
+    store.write(GROUP, Bytes::new(), Delta::whole(machine.rows())).unwrap();
     let (_, mut machine) = store.load_machine(GROUP, MachineKind::Queue).unwrap().unwrap();
     assert_eq!(files(dir.path()).len(), 200);
     for first in (0..200).step_by(10) {

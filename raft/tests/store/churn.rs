@@ -114,9 +114,7 @@ fn next(model: &mut Model, group: u64, number: u64) -> Delta {
     }
     match is_new || below(20) == 0 {
         true => Delta::whole(
-            rows.iter()
-                .map(|(key, value)| Row::from((key.clone(), value.clone())))
-                .collect(),
+            rows.iter().map(|(key, value)| Row::from((key.clone(), value.clone()))).collect(),
         ),
         false => delta,
     }

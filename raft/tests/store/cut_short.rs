@@ -45,10 +45,7 @@ pub(crate) fn delta(
 }
 
 pub(crate) fn whole(rows: std::ops::Range<u32>, value: &str) -> Delta {
-    Delta {
-        clear: true,
-        ..delta(rows, 0..0, value)
-    }
+    Delta { clear: true, ..delta(rows, 0..0, value) }
 }
 
 type Step = fn(&dyn Store) -> Result<(), StoreError>;
@@ -119,16 +116,8 @@ fn check(
     // Once they were seen to be whole, each group has one file.
     let groups = store.groups().unwrap();
     groups.iter().for_each(|group| store.proven(*group).unwrap());
-    let there = found
-        .iter()
-        .filter(|(_, checkpoint)| checkpoint.is_some())
-        .count();
-    assert_eq!(
-        (groups.len(), disk.paths().len()),
-        (there, there),
-        "{what}: {:?}",
-        disk.paths()
-    );
+    let there = found.iter().filter(|(_, checkpoint)| checkpoint.is_some()).count();
+    assert_eq!((groups.len(), disk.paths().len()), (there, there), "{what}: {:?}", disk.paths());
     at
 }
 

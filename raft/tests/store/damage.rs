@@ -14,16 +14,10 @@ const GROUP: GroupId = GroupId(1);
 /// ends.
 pub(crate) fn three_commits(disk: &CrashDisk) -> (Vec<Checkpoint>, Vec<usize>, PathBuf) {
     let store = open_on(disk).unwrap();
-    let deltas = [
-        whole(0..4, "first "),
-        delta(2..6, 0..1, "second "),
-        delta(7..8, 2..3, "third "),
-    ];
+    let deltas = [whole(0..4, "first "), delta(2..6, 0..1, "second "), delta(7..8, 2..3, "third ")];
     let (mut states, mut ends) = (Vec::new(), Vec::new());
     for (number, delta) in deltas.into_iter().enumerate() {
-        store
-            .write(GROUP, Bytes::from(format!("commit {number}")), delta)
-            .unwrap();
+        store.write(GROUP, Bytes::from(format!("commit {number}")), delta).unwrap();
         states.push(store.load(GROUP).unwrap().unwrap());
         ends.push(disk.read(&file(disk)).len());
     }
@@ -104,12 +98,8 @@ fn a_stale_row_is_noticed() {
     let other = disk.after(End::Bare);
     for (disk, value) in [(&disk, "fourth "), (&other, "father ")] {
         let store = open_on(disk).unwrap();
-        store
-            .write(GROUP, Bytes::new(), delta(3..5, 0..0, value))
-            .unwrap();
-        store
-            .write(GROUP, Bytes::new(), delta(5..6, 0..0, value))
-            .unwrap();
+        store.write(GROUP, Bytes::new(), delta(3..5, 0..0, value)).unwrap();
+        store.write(GROUP, Bytes::new(), delta(5..6, 0..0, value)).unwrap();
     }
     let record = ends[2]..ends[2] + 9 + 4 + 3 + 70;
     let stale = other.read(&path)[record.clone()].to_vec();
@@ -126,9 +116,7 @@ fn a_file_in_the_wrong_place_is_noticed() {
     let disk = CrashDisk::default();
     let (_, _, path) = three_commits(&disk);
     let store = open_on(&disk).unwrap();
-    store
-        .write(GroupId(2), Bytes::new(), whole(0..4, "other "))
-        .unwrap();
+    store.write(GroupId(2), Bytes::new(), whole(0..4, "other ")).unwrap();
     let bytes = disk.read(&path);
     disk.replace(Path::new("/checkpoints/2-1.rows"), bytes);
     let store = open_on(&disk).unwrap();
@@ -157,16 +145,10 @@ fn another_version_is_rejected_and_nothing_is_touched() {
             other => panic!("{other}"),
         }
         let text = rejected.to_string();
-        assert!(
-            text.contains("1-1.rows") && text.contains(&format!("format {version}")),
-            "{text}"
-        );
+        assert!(text.contains("1-1.rows") && text.contains(&format!("format {version}")), "{text}");
         // Not by a delta either.
         let rejected = store.write(GROUP, Bytes::new(), Delta::default());
-        assert!(matches!(
-            rejected,
-            Err(StoreError::TooNew(_) | StoreError::TooOld(_))
-        ));
+        assert!(matches!(rejected, Err(StoreError::TooNew(_) | StoreError::TooOld(_))));
         assert_eq!(disk.read(&path), before);
         assert_eq!(store.aside(), []);
     }
@@ -178,10 +160,9 @@ fn a_disk_that_cannot_be_read_for_a_moment_is_no_damage() {
     let (states, _, _) = three_commits(&disk);
     let store = open_on(&disk).unwrap();
     disk.fail_reads(true);
-    for outcome in [
-        store.load(GROUP).map(drop),
-        store.write(GROUP, Bytes::new(), delta(0..1, 0..0, "x")),
-    ] {
+    for outcome in
+        [store.load(GROUP).map(drop), store.write(GROUP, Bytes::new(), delta(0..1, 0..0, "x"))]
+    {
         assert!(matches!(outcome, Err(StoreError::Reading(_))), "{outcome:?}");
     }
     disk.fail_reads(false);
@@ -219,9 +200,7 @@ fn the_generation_before_counts_while_it_is_there() {
     let (states, _, path) = three_commits(&disk);
     let old = disk.read(&path);
     let store = open_on(&disk).unwrap();
-    store
-        .write(GROUP, Bytes::from("whole"), whole(0..9, "whole "))
-        .unwrap();
+    store.write(GROUP, Bytes::from("whole"), whole(0..9, "whole ")).unwrap();
     drop(store);
     // As if the node had died before the old one went, and the new one was not what was written.
     let newest = file(&disk);
@@ -235,14 +214,7 @@ fn the_generation_before_counts_while_it_is_there() {
     store.proven(GROUP).unwrap();
     assert_eq!(store.aside().len(), 1, "it is newer than what counts");
     store
-        .write(
-            GROUP,
-            Bytes::new(),
-            Delta {
-                puts: vec![row(3, "x")],
-                ..Delta::default()
-            },
-        )
+        .write(GROUP, Bytes::new(), Delta { puts: vec![row(3, "x")], ..Delta::default() })
         .unwrap();
     store.write(GROUP, Bytes::new(), whole(0..1, "x")).unwrap();
     assert_eq!(disk.paths(), [PathBuf::from("/checkpoints/1-3.rows")]);

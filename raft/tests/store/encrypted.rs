@@ -27,10 +27,7 @@ fn damage_is_still_told_from_a_torn_write() {
     for at in 0..ends[2] {
         let (store, _) = damaged(&disk, &path, |bytes| bytes[at] ^= 1);
         let is_torn = at >= ends[1];
-        assert!(
-            store.load(GROUP).unwrap().as_ref() == is_torn.then_some(&states[1]),
-            "byte {at}"
-        );
+        assert!(store.load(GROUP).unwrap().as_ref() == is_torn.then_some(&states[1]), "byte {at}");
         assert_eq!(store.aside().is_empty(), is_torn, "byte {at}");
     }
 }
@@ -52,9 +49,7 @@ fn a_wrong_or_missing_key_is_not_damage() {
 fn the_overhead_of_small_rows_causes_no_compaction() {
     let disk = CrashDisk::default().with_cipher(new_cipher());
     let store = open_on(&disk).unwrap();
-    store
-        .write(GROUP, Bytes::new(), cut_short::whole(0..90, ""))
-        .unwrap();
+    store.write(GROUP, Bytes::new(), cut_short::whole(0..90, "")).unwrap();
     let before = disk.paths();
     store.write(GROUP, Bytes::new(), Delta::default()).unwrap();
     assert_eq!(disk.paths(), before);

@@ -27,20 +27,12 @@ fn a_history_may_meet_a_full_disk_at_any_write() {
         let found = all(&store);
         assert!(found == states[step], "room for {room}, step {step}: {found:?}");
         let there = found.iter().filter(|(_, checkpoint)| checkpoint.is_some());
-        assert_eq!(
-            there.count(),
-            disk.paths().len(),
-            "room for {room}: {:?}",
-            disk.paths()
-        );
+        assert_eq!(there.count(), disk.paths().len(), "room for {room}: {:?}", disk.paths());
 
         disk.set_room(None);
         assert_eq!(play(&store, step), None, "room for {room}");
         assert!(all(&store) == *states.last().unwrap(), "room for {room}");
-        assert!(
-            all(&open_on(&disk).unwrap()) == *states.last().unwrap(),
-            "room for {room}"
-        );
+        assert!(all(&open_on(&disk).unwrap()) == *states.last().unwrap(), "room for {room}");
     }
 }
 
@@ -49,11 +41,7 @@ fn a_row_that_is_too_long_fails_only_its_own_write() {
     let store = open_on(&CrashDisk::default()).unwrap();
     let write = |clear, bytes: usize| {
         let row = Row::from((Bytes::from_static(b"key"), Bytes::from(vec![0; bytes])));
-        let delta = Delta {
-            clear,
-            puts: vec![row],
-            ..Delta::default()
-        };
+        let delta = Delta { clear, puts: vec![row], ..Delta::default() };
         store.write(GroupId(1), Bytes::new(), delta)
     };
     write(true, 1).unwrap();

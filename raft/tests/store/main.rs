@@ -45,11 +45,8 @@ fn open(path: &Path) -> FileStore {
 
 /// Files so small, and so few that are kept open, that most writes read a file, and many write one
 /// anew.
-const SMALL: FileStoreOptions = FileStoreOptions {
-    compact_bytes_min: 2_000,
-    warm_rows_max: 100,
-    warm_groups_max: 2,
-};
+const SMALL: FileStoreOptions =
+    FileStoreOptions { compact_bytes_min: 2_000, warm_rows_max: 100, warm_groups_max: 2 };
 
 fn open_small(path: &Path) -> FileStore {
     let env = Env::real().unwrap();
@@ -68,10 +65,7 @@ fn step(number: u64) -> (GroupId, Bytes, Delta) {
     };
     let group = GroupId(below(GROUPS));
     // The first steps of all groups have to clear, later ones seldom do.
-    let mut delta = Delta {
-        clear: number < 4 * GROUPS || below(20) == 0,
-        ..Delta::default()
-    };
+    let mut delta = Delta { clear: number < 4 * GROUPS || below(20) == 0, ..Delta::default() };
     // Some take many steps even of the usual size.
     let rows = if below(5) == 0 { 400 } else { below(12) };
     for _ in 0..rows {
@@ -111,9 +105,7 @@ fn stage(store: &dyn Store, number: u64) -> Result<Vec<(Bytes, Bytes)>, StoreErr
 }
 
 fn all(store: &dyn Store) -> Vec<(GroupId, Option<Checkpoint>)> {
-    (0..GROUPS)
-        .map(|group| (GroupId(group), store.load(GroupId(group)).unwrap()))
-        .collect()
+    (0..GROUPS).map(|group| (GroupId(group), store.load(GroupId(group)).unwrap())).collect()
 }
 
 #[test]
@@ -154,10 +146,7 @@ fn a_delta_needs_something_to_change() {
     for store in [&open(dir.path()) as &dyn Store, &MemoryStore::default()] {
         let rejected = store.write(GroupId(1), Bytes::new(), Delta::default());
         assert!(matches!(rejected, Err(StoreError::NoBase(GroupId(1)))));
-        let whole = Delta {
-            clear: true,
-            ..Delta::default()
-        };
+        let whole = Delta { clear: true, ..Delta::default() };
         store.write(GroupId(1), Bytes::from("header"), whole).unwrap();
         let checkpoint = store.load(GroupId(1)).unwrap().unwrap();
         assert_eq!(checkpoint.header, "header");

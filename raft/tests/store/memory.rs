@@ -17,11 +17,7 @@ fn a_large_delta_takes_little_memory() {
     }
     let dir = tempfile::tempdir().unwrap();
     let child = Command::new(std::env::current_exe().unwrap())
-        .args([
-            "--exact",
-            "memory::a_large_delta_takes_little_memory",
-            "--nocapture",
-        ])
+        .args(["--exact", "memory::a_large_delta_takes_little_memory", "--nocapture"])
         .env(CHILD_DIRECTORY, dir.path())
         .output()
         .unwrap();
@@ -52,8 +48,5 @@ fn write(directory: &Path) {
         store.write(GroupId(1), Bytes::from("header"), delta).unwrap();
     }
     let status = std::fs::read_to_string("/proc/self/status").unwrap();
-    println!(
-        "{}",
-        status.lines().find(|line| line.starts_with("VmHWM:")).unwrap()
-    );
+    println!("{}", status.lines().find(|line| line.starts_with("VmHWM:")).unwrap());
 }

@@ -66,9 +66,7 @@ fn new_checkpoints_of_a_round_share_the_sync_of_their_directory() {
         let store = open_on(&disk).unwrap();
         let before = disk.operations();
         for group in (0..16).map(GroupId) {
-            store
-                .begin_write(group, Bytes::new(), whole(0..3, "new "))
-                .unwrap();
+            store.begin_write(group, Bytes::new(), whole(0..3, "new ")).unwrap();
             if !together {
                 assert!(store.make_durable().is_empty());
             }

@@ -42,24 +42,14 @@ impl Node {
         static ENV: std::sync::LazyLock<Env> = std::sync::LazyLock::new(|| Env::real().unwrap());
         let (mut env, workers) = (ENV.clone(), Arc::<Manual>::default());
         (env.disk, env.workers) = (disk.clone(), workers.clone());
-        let options = WalOptions {
-            segment_bytes,
-            ..WalOptions::default()
-        };
+        let options = WalOptions { segment_bytes, ..WalOptions::default() };
         let wal = Wal::open(&env, &path.join("wal"), options).unwrap();
         let rows = FileStore::open(env.disk, env.random, &path.join("rows"), SMALL).unwrap();
-        let options = BlobOptions {
-            bytes_min: 1,
-            file_bytes: segment_bytes / 2,
-            ..BlobOptions::default()
-        };
+        let options =
+            BlobOptions { bytes_min: 1, file_bytes: segment_bytes / 2, ..BlobOptions::default() };
         let store = BlobStore::open(Arc::new(rows), disk, &path.join("letters"), options).unwrap();
         let store = store.with_log(wal.clone(), &path.join("segments")).unwrap();
-        Node {
-            workers,
-            wal,
-            store,
-        }
+        Node { workers, wal, store }
     }
 
     fn on(disk: &CrashDisk) -> Node {
@@ -84,8 +74,7 @@ impl Node {
             self.append(QUEUE, vec![7; self.wal.segment_bytes() as usize * 3 / 4].into())?;
             self.work()?;
             for log in self.wal.groups().into_iter().map(|group| self.wal.group(group)) {
-                log.last_index()
-                    .map_or(Ok(()), |last| log.purge(last, Bytes::new()))?;
+                log.last_index().map_or(Ok(()), |last| log.purge(last, Bytes::new()))?;
             }
             self.work()?;
         }
@@ -149,13 +138,11 @@ impl Shard {
 
     /// Seals the open block early, as a recovery does. The header has the checksum of all rows.
     fn checkpoint(&mut self, node: &Node) -> Outcome {
-        self.machine
-            .skip_numbers(Skip::between((Level::NINE, 0), (Level::NINE, 1)).unwrap());
+        self.machine.skip_numbers(Skip::between((Level::NINE, 0), (Level::NINE, 1)).unwrap());
         let header = [&[self.durable + 1][..], &checksum(&self.machine)?].concat();
         let mut delta = self.machine.take_delta();
         delta.clear = self.durable == 0;
-        self.machine
-            .release(node.store.write(self.group, header.into(), delta)?, 0);
+        self.machine.release(node.store.write(self.group, header.into(), delta)?, 0);
         self.durable += 1;
         Ok(())
     }
@@ -243,24 +230,11 @@ fn records_are_written_once_and_a_dead_neighbour_frees_its_space() {
         // An entry that a new leader replaces.
         let lost = node.append(one.group, vec![1; 500].into()).unwrap();
         node.work().unwrap();
-        node.wal
-            .group(one.group)
-            .truncate_after(lost.0.checked_sub(1).map(LogIndex))
-            .unwrap();
-        one.put(&node, 125)
-            .and(two.put(&node, 125))
-            .and(node.work())
-            .unwrap();
+        node.wal.group(one.group).truncate_after(lost.0.checked_sub(1).map(LogIndex)).unwrap();
+        one.put(&node, 125).and(two.put(&node, 125)).and(node.work()).unwrap();
     }
-    one.checkpoint(&node)
-        .and(two.checkpoint(&node))
-        .and(node.churn(4))
-        .unwrap();
-    assert!(
-        kib("letters/1") < 150,
-        "{} KiB for 3,000 records",
-        kib("letters/1")
-    );
+    one.checkpoint(&node).and(two.checkpoint(&node)).and(node.churn(4)).unwrap();
+    assert!(kib("letters/1") < 150, "{} KiB for 3,000 records", kib("letters/1"));
 
     // A reader keeps the records of a removed file.
     let before = checksum(&two.machine).unwrap();
@@ -269,11 +243,7 @@ fn records_are_written_once_and_a_dead_neighbour_frees_its_space() {
     assert_eq!(checksum(&two.machine).unwrap(), before);
     drop(two);
     node.churn(0).unwrap();
-    assert!(
-        (2_900..3_400).contains(&kib("segments")),
-        "{} KiB",
-        kib("segments")
-    );
+    assert!((2_900..3_400).contains(&kib("segments")), "{} KiB", kib("segments"));
     one.verify(&node);
 }
 
@@ -282,8 +252,7 @@ fn blocks_are_copied_among_queues_and_while_the_log_is_short_of_space() {
     for is_short in [false, true] {
         let (disk, mut shard) = (CrashDisk::default(), Shard::new(1));
         let node = Node::on(&disk);
-        node.append(QUEUE, vec![7; if is_short { 1 } else { 12_000 }].into())
-            .unwrap();
+        node.append(QUEUE, vec![7; if is_short { 1 } else { 12_000 }].into()).unwrap();
         shard.put(&node, 10).and(node.work()).unwrap();
         disk.set_room(is_short.then_some(0));
         node.work().unwrap();
@@ -299,11 +268,7 @@ fn an_open_block_that_expires_leaves_no_origins_to_the_next() {
     let (node, mut shard) = (Node::on(&CrashDisk::default()), Shard::new(1));
     shard.put(&node, 5).unwrap();
     shard.now_ms += 2 * RETENTION_MS;
-    shard
-        .put(&node, 10)
-        .and(node.work())
-        .and(shard.checkpoint(&node))
-        .unwrap();
+    shard.put(&node, 10).and(node.work()).and(shard.checkpoint(&node)).unwrap();
     shard.verify(&node);
 }
 
@@ -312,10 +277,7 @@ fn a_damaged_claim_frees_nothing_and_a_damaged_segment_is_noticed() {
     let (disk, mut shards) = (CrashDisk::default(), [1, 2].map(Shard::new));
     story(&Node::on(&disk), &mut shards).unwrap();
     let spoil = |are_claims: bool| {
-        for path in linked(&disk)
-            .iter()
-            .filter(|path| path.extension().is_some() == are_claims)
-        {
+        for path in linked(&disk).iter().filter(|path| path.extension().is_some() == are_claims) {
             disk.replace(path, disk.read(path).iter().map(|byte| byte ^ 64).collect());
         }
     };

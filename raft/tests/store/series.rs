@@ -18,24 +18,14 @@ const HOURS: u64 = 480;
 
 /// Writes one sample at the start of an hour.
 fn batch(hour: u64) -> Batch {
-    let point = Point {
-        time_s: hour * 3_600,
-        unit: 0,
-        summary: Summary::of(1.0, 1.0),
-    };
+    let point = Point { time_s: hour * 3_600, unit: 0, summary: Summary::of(1.0, 1.0) };
     let write = Write {
-        updates: vec![Update {
-            point,
-            ..Update::default()
-        }],
+        updates: vec![Update { point, ..Update::default() }],
         series_max: 1,
         bytes_max: u64::MAX,
         ..Write::default()
     };
-    let command = SeriesCommand {
-        invocation: Bytes::new(),
-        op: Some(SeriesOp::Write(write)),
-    };
+    let command = SeriesCommand { invocation: Bytes::new(), op: Some(SeriesOp::Write(write)) };
     Batch {
         now_ms: hour * 3_600_000,
         commands: vec![command.encode_to_vec().into()],
@@ -46,10 +36,7 @@ fn batch(hour: u64) -> Batch {
 #[test]
 fn a_lasting_block_does_not_keep_a_file_of_expired_ones() {
     let directory = tempfile::tempdir().unwrap();
-    let options = BlobOptions {
-        file_bytes: 4_000,
-        ..BlobOptions::default()
-    };
+    let options = BlobOptions { file_bytes: 4_000, ..BlobOptions::default() };
     let rows = Arc::new(MemoryStore::default());
     let store = BlobStore::open(rows, Arc::new(StdDisk), directory.path(), options).unwrap();
     let mut machine = Machine::new(MachineKind::Series);
@@ -66,22 +53,10 @@ fn a_lasting_block_does_not_keep_a_file_of_expired_ones() {
     }
     let files = std::fs::read_dir(directory.path().join("7")).unwrap();
     let bytes: u64 = files.map(|file| file.unwrap().metadata().unwrap().len()).sum();
-    assert!(
-        (1..2 * machine.stored_bytes()).contains(&bytes),
-        "{bytes} bytes in files"
-    );
+    assert!((1..2 * machine.stored_bytes()).contains(&bytes), "{bytes} bytes in files");
 
-    let ranges = vec![TimeRange {
-        end_s: (HOURS + 1) * 3_600,
-        period_s: 300,
-        ..TimeRange::default()
-    }];
-    let found = machine
-        .as_series()
-        .unwrap()
-        .query(&SeriesOp::Read(Read { ranges }), machine.now());
-    assert_eq!(
-        found.unwrap().read().unwrap().ranges[0].points.len() as u64,
-        HOURS
-    );
+    let ranges =
+        vec![TimeRange { end_s: (HOURS + 1) * 3_600, period_s: 300, ..TimeRange::default() }];
+    let found = machine.as_series().unwrap().query(&SeriesOp::Read(Read { ranges }), machine.now());
+    assert_eq!(found.unwrap().read().unwrap().ranges[0].points.len() as u64, HOURS);
 }

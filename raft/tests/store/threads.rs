@@ -172,15 +172,7 @@ fn who_asks_for_a_checkpoint_never_stands_behind_one_that_is_being_written() {
     let place = |what, group| calls.iter().position(|call| *call == (what, GroupId(group)));
     assert!(place("load", 4) < place("write", 2), "loads go first: {calls:?}");
     // A group has one write in a round, and other jobs come after the round.
-    let last = [
-        ("write", 5),
-        ("make durable", 0),
-        ("write", 5),
-        ("make durable", 0),
-        ("forget", 3),
-    ];
-    assert!(
-        calls.ends_with(&last.map(|(what, group)| (what, GroupId(group)))),
-        "{calls:?}"
-    );
+    let last =
+        [("write", 5), ("make durable", 0), ("write", 5), ("make durable", 0), ("forget", 3)];
+    assert!(calls.ends_with(&last.map(|(what, group)| (what, GroupId(group)))), "{calls:?}");
 }

@@ -27,18 +27,13 @@ fn a_year_of_objects_loads_in_under_100_mib() {
         let mib = (peak_kib() - before) * YEAR_OBJECTS / objects / 1024;
         let kept_mib = (shard.memory_bytes() * YEAR_OBJECTS / objects) >> 20;
         println!("a year, from {objects} objects: {mib} MiB to load, {kept_mib} MiB to keep");
-        assert_eq!(
-            (shard.objects().unwrap().len() as u64, shard.stored_bytes()),
-            (objects, 0)
-        );
+        assert_eq!((shard.objects().unwrap().len() as u64, shard.stored_bytes()), (objects, 0));
         return assert!(mib < 100);
     }
     let dir = tempfile::tempdir().unwrap();
     for (group, objects) in [(1, 100), (2, objects)] {
         let whole = Delta::whole(shard_with(objects).rows());
-        store_in(dir.path())
-            .write(GroupId(group), Bytes::new(), whole)
-            .unwrap();
+        store_in(dir.path()).write(GroupId(group), Bytes::new(), whole).unwrap();
     }
     let child = Command::new(std::env::current_exe().unwrap())
         .args(["tier::a_year_of_objects", "--nocapture"])
@@ -55,27 +50,14 @@ fn shard_with(objects: u64) -> Machine {
     let mut shard = Machine::new(MachineKind::Shard);
     let apply = |shard: &mut Machine, after_ms: u64, command| {
         let now_ms = shard.now().0 + after_ms;
-        shard.apply(&Batch {
-            now_ms,
-            commands: vec![command],
-            ..Batch::default()
-        });
+        shard.apply(&Batch { now_ms, commands: vec![command], ..Batch::default() });
     };
-    let settings = Configure {
-        version: 1,
-        retention_ms: YEAR_OBJECTS * OBJECT_MS,
-        ..Configure::default()
-    };
+    let settings =
+        Configure { version: 1, retention_ms: YEAR_OBJECTS * OBJECT_MS, ..Configure::default() };
     apply(&mut shard, 1_800_000_000_000, set_level(Level::LATEST));
     apply(&mut shard, 0, ShardCommand::own(ShardOp::Configure(settings)));
-    let put = ShardCommand::own(ShardOp::Put(PutRecords {
-        entries: vec![RecordEntry::default()],
-    }));
-    let policy = Policy {
-        local: Millis(0),
-        wait: Millis(0),
-        object_bytes: 1,
-    };
+    let put = ShardCommand::own(ShardOp::Put(PutRecords { entries: vec![RecordEntry::default()] }));
+    let policy = Policy { local: Millis(0), wait: Millis(0), object_bytes: 1 };
     for nonce in 0..objects {
         apply(&mut shard, OBJECT_MS, put.clone());
         shard.skip_numbers(Skip::between((Level::LATEST, 0), (Level::LATEST, 1)).unwrap());

@@ -21,21 +21,13 @@ struct Node {
 
 impl Node {
     fn new() -> Node {
-        Node {
-            directory: tempfile::tempdir().unwrap(),
-            env: Env::real().unwrap(),
-        }
+        Node { directory: tempfile::tempdir().unwrap(), env: Env::real().unwrap() }
     }
 
     /// What a start of the node opens.
     fn start(&self) -> BlobStore {
         let rows = Arc::new(open(&self.directory.path().join("checkpoints")));
-        let options = BlobOptions {
-            bytes_min: 1,
-            chunk_span: 8,
-            file_bytes: 1_000,
-            front: 0,
-        };
+        let options = BlobOptions { bytes_min: 1, chunk_span: 8, file_bytes: 1_000, front: 0 };
         let payloads = self.directory.path().join("letters");
         BlobStore::open(rows, self.env.disk.clone(), &payloads, options).unwrap()
     }
@@ -64,13 +56,9 @@ fn queue() -> Machine {
         body: format!("message {number}").into(),
         ..SendEntry::default()
     };
-    let send = Send {
-        entries: (0..10).map(entry).collect(),
-    };
-    let command = QueueCommand {
-        invocation: Bytes::from_static(&[5; 16]),
-        op: Some(QueueOp::Send(send)),
-    };
+    let send = Send { entries: (0..10).map(entry).collect() };
+    let command =
+        QueueCommand { invocation: Bytes::from_static(&[5; 16]), op: Some(QueueOp::Send(send)) };
     machine.apply(&Batch {
         now_ms: 1_000,
         seed: 1,
@@ -91,37 +79,13 @@ type Edit = fn(&mut Vec<Row>);
 /// What later versions may write, and what is to be said about it. Of a field that is there twice
 /// the last one counts.
 const NEWER: [(MachineKind, Edit, &str); 6] = [
-    (
-        MachineKind::Queue,
-        |rows| edit(rows, 0x01, &[0x08, 2]),
-        "format 2 of a queue",
-    ),
-    (
-        MachineKind::Catalog,
-        |rows| edit(rows, 0x01, &[0x08, 9]),
-        "format 9 of the catalog",
-    ),
-    (
-        MachineKind::Queue,
-        |rows| rows.push(row(0x6e)),
-        "table 0x6e of a queue",
-    ),
-    (
-        MachineKind::Catalog,
-        |rows| rows.push(row(0x6e)),
-        "table 0x6e of the catalog",
-    ),
+    (MachineKind::Queue, |rows| edit(rows, 0x01, &[0x08, 2]), "format 2 of a queue"),
+    (MachineKind::Catalog, |rows| edit(rows, 0x01, &[0x08, 9]), "format 9 of the catalog"),
+    (MachineKind::Queue, |rows| rows.push(row(0x6e)), "table 0x6e of a queue"),
+    (MachineKind::Catalog, |rows| rows.push(row(0x6e)), "table 0x6e of the catalog"),
     // The answer's own kind.
-    (
-        MachineKind::Queue,
-        |rows| edit(rows, 0x02, &[0x1a, 2, 0x08, 77]),
-        "kind 77",
-    ),
-    (
-        MachineKind::Catalog,
-        |rows| rows.push(unknown_answer()),
-        "a cached reply",
-    ),
+    (MachineKind::Queue, |rows| edit(rows, 0x02, &[0x1a, 2, 0x08, 77]), "kind 77"),
+    (MachineKind::Catalog, |rows| rows.push(unknown_answer()), "a cached reply"),
 ];
 
 fn row(table: u8) -> Row {
@@ -147,9 +111,7 @@ fn a_state_of_a_newer_version_is_rejected_and_nothing_is_touched() {
         };
         let mut rows = machine.rows();
         edit(&mut rows);
-        node.start()
-            .write(GROUP, Bytes::from("header"), Delta::whole(rows))
-            .unwrap();
+        node.start().write(GROUP, Bytes::from("header"), Delta::whole(rows)).unwrap();
         let before = node.files();
         // The version before is started, once and again.
         for _ in 0..2 {
@@ -166,26 +128,17 @@ fn a_state_of_a_newer_version_is_rejected_and_nothing_is_touched() {
 fn a_state_of_a_format_that_is_not_read_any_more_is_rejected_and_nothing_is_touched() {
     let node = Node::new();
     let store = node.start();
-    store
-        .write(GROUP, Bytes::from("mine"), Delta::whole(queue().rows()))
-        .unwrap();
+    store.write(GROUP, Bytes::from("mine"), Delta::whole(queue().rows())).unwrap();
     let before = node.files();
     // A leader of another version sends its own state: it cannot take the place of what is there.
     let mut rows = queue().rows();
     edit(&mut rows, 0x01, &[0x08, 2]);
     store.stage(GROUP, Delta::whole(rows)).unwrap();
-    let rejected = store
-        .commit(GROUP, Bytes::from("theirs"), MachineKind::Queue)
-        .err()
-        .unwrap();
+    let rejected = store.commit(GROUP, Bytes::from("theirs"), MachineKind::Queue).err().unwrap();
     assert!(matches!(rejected, StoreError::TooNew(_)), "{rejected}");
     store.unstage(GROUP).unwrap();
     assert!(node.files() == before);
-    let (header, _) = node
-        .start()
-        .load_machine(GROUP, MachineKind::Queue)
-        .unwrap()
-        .unwrap();
+    let (header, _) = node.start().load_machine(GROUP, MachineKind::Queue).unwrap().unwrap();
     assert_eq!(header, "mine");
 }
 
@@ -206,9 +159,7 @@ fn a_damaged_state_is_kept_with_its_payloads_until_another_one_is_durable() {
     for damage in damages {
         let node = Node::new();
         let store = node.start();
-        store
-            .write(GROUP, Bytes::from("header"), Delta::whole(queue().rows()))
-            .unwrap();
+        store.write(GROUP, Bytes::from("header"), Delta::whole(queue().rows())).unwrap();
         drop(store);
         damage(&node.directory.path().join("checkpoints"));
         let before = node.files();
@@ -219,30 +170,18 @@ fn a_damaged_state_is_kept_with_its_payloads_until_another_one_is_durable() {
             contents.sort();
             contents
         };
-        assert!(
-            contents(node.files()) == contents(before),
-            "all is there, under other names"
-        );
+        assert!(contents(node.files()) == contents(before), "all is there, under other names");
         assert_eq!(store.aside().len(), 1);
         assert!(!store.aside()[0].reason.is_empty());
         // Another replica's state comes.
         store.stage(GROUP, Delta::whole(queue().rows())).unwrap();
         assert_eq!(store.aside().len(), 1, "it is not durable yet");
-        store
-            .commit(GROUP, Bytes::from("theirs"), MachineKind::Queue)
-            .unwrap();
+        store.commit(GROUP, Bytes::from("theirs"), MachineKind::Queue).unwrap();
         assert_eq!(store.aside(), []);
         assert!(
-            node.files()
-                .iter()
-                .all(|(path, _)| path.extension().is_none_or(|e| e != "damaged"))
+            node.files().iter().all(|(path, _)| path.extension().is_none_or(|e| e != "damaged"))
         );
-        assert!(
-            node.start()
-                .load_machine(GROUP, MachineKind::Queue)
-                .unwrap()
-                .is_some()
-        );
+        assert!(node.start().load_machine(GROUP, MachineKind::Queue).unwrap().is_some());
     }
 }
 

@@ -15,12 +15,8 @@ use super::*;
 
 const GROUP: GroupId = GroupId(7);
 const FRAGMENT_MS: u64 = 2_000;
-const OPTIONS: BlobOptions = BlobOptions {
-    bytes_min: 1 << 20,
-    chunk_span: 8,
-    file_bytes: 6_000,
-    front: 0,
-};
+const OPTIONS: BlobOptions =
+    BlobOptions { bytes_min: 1 << 20, chunk_span: 8, file_bytes: 6_000, front: 0 };
 
 struct Camera {
     machine: Machine,
@@ -36,10 +32,9 @@ impl Camera {
             now_ms: 1_800_000_000_000,
             reserved: 0,
         };
-        camera.machine.apply(&Batch {
-            commands: vec![set_level(Level::SIXTEEN)],
-            ..Batch::default()
-        });
+        camera
+            .machine
+            .apply(&Batch { commands: vec![set_level(Level::SIXTEEN)], ..Batch::default() });
         camera.apply(VideoOp::Configure(Configure {
             version: 1,
             retention_ms: fragments * FRAGMENT_MS,
@@ -166,9 +161,7 @@ fn a_run_that_could_not_grow_on_a_full_disk_stays_readable() {
         let failed = store.write(GROUP, Bytes::new(), delta.clone());
         assert!(matches!(failed, Err(StoreError::Full(_))));
         disk.set_room(None);
-        camera
-            .machine
-            .release(store.write(GROUP, Bytes::new(), delta).unwrap(), 0);
+        camera.machine.release(store.write(GROUP, Bytes::new(), delta).unwrap(), 0);
         assert_eq!([camera.machine.digest(), load(&store).digest()], [digest; 2]);
     }
 }
@@ -188,10 +181,7 @@ fn a_snapshot_arrives_as_runs_although_blocks_expire_meanwhile() {
     stage(Delta::whole(Vec::new()));
     let mut cursor = camera.machine.scan();
     for part in 0.. {
-        stage(Delta {
-            puts: camera.machine.next_rows(&mut cursor, 1),
-            ..Delta::default()
-        });
+        stage(Delta { puts: camera.machine.next_rows(&mut cursor, 1), ..Delta::default() });
         camera.record(if part == 4 { 30 } else { 0 }, 100);
         if cursor.is_done() {
             break;
@@ -206,10 +196,7 @@ fn a_snapshot_arrives_as_runs_although_blocks_expire_meanwhile() {
 fn damage_to_a_block_or_its_list_is_an_error() {
     let disk = CrashDisk::default();
     let mut camera = Camera::keeping(1_000);
-    let read = VideoOp::Read(ReadPart {
-        reserved: camera.reserved,
-        block: 0,
-    });
+    let read = VideoOp::Read(ReadPart { reserved: camera.reserved, block: 0 });
     camera.record(1, 10);
     camera.checkpoint(&store_on(&disk), true).unwrap();
     let video = camera.machine.as_video().unwrap();
@@ -237,10 +224,7 @@ fn a_day_of_retention_takes_little_memory() {
     };
     let (days, dir): (u64, _) = (days.parse().unwrap(), tempfile::tempdir().unwrap());
     // Fragments are tiny. These files hold as many as real ones do at 2 Mbit/s.
-    let options = BlobOptions {
-        file_bytes: 16 << 10,
-        ..BlobOptions::default()
-    };
+    let options = BlobOptions { file_bytes: 16 << 10, ..BlobOptions::default() };
     let store = store_in(Arc::new(StdDisk), dir.path(), Cipher::default(), options);
     let mut camera = Camera::keeping(1 << 27);
     camera.checkpoint(&store, true).unwrap();
@@ -267,18 +251,9 @@ fn send_lacking(store: &BlobStore, state: &Machine, count: usize) -> Result<usiz
     store.restage(GROUP)?;
     let rows = state.rows().into_iter().take(count);
     let (kept, sent): (Vec<_>, Vec<_>) = rows.partition(|row| held.has(&row.key));
-    store.keep(
-        GROUP,
-        kept.iter().map(|row| (row.key.clone(), Bytes::new())).collect(),
-    )?;
+    store.keep(GROUP, kept.iter().map(|row| (row.key.clone(), Bytes::new())).collect())?;
     let puts = sent.into_iter().map(|row| (row.key, row.value.encode()).into());
-    store.stage(
-        GROUP,
-        Delta {
-            puts: puts.collect(),
-            ..Delta::default()
-        },
-    )?;
+    store.stage(GROUP, Delta { puts: puts.collect(), ..Delta::default() })?;
     Ok(kept.len())
 }
 

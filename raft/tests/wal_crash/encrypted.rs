@@ -30,19 +30,14 @@ fn written(bodies: &[Bytes]) -> CrashDisk {
     let disk = CrashDisk::default().with_cipher(new_cipher());
     let process = Process::start(&disk).unwrap();
     let log = process.wal.group(GroupId(1));
-    log.append(LogIndex(1), bodies.to_vec(), Box::new(Result::unwrap))
-        .unwrap();
+    log.append(LogIndex(1), bodies.to_vec(), Box::new(Result::unwrap)).unwrap();
     process.hand.work();
     disk
 }
 
 fn read(disk: &CrashDisk) -> Result<Vec<Bytes>, WalError> {
     let process = Process::start(disk)?;
-    Ok(process
-        .wal
-        .group(GroupId(1))
-        .read(0..u64::MAX, usize::MAX)?
-        .bodies)
+    Ok(process.wal.group(GroupId(1)).read(0..u64::MAX, usize::MAX)?.bodies)
 }
 
 #[test]
@@ -52,10 +47,7 @@ fn a_wrong_or_missing_key_is_not_taken_for_a_torn_write() {
     let right = disk.cipher();
     let with = |cipher| read(&disk.clone().with_cipher(cipher));
     assert!(matches!(with(new_cipher()), Err(WalError::Decrypt { .. })));
-    assert!(matches!(
-        with(Cipher::default()),
-        Err(WalError::UnknownRecord { .. })
-    ));
+    assert!(matches!(with(Cipher::default()), Err(WalError::UnknownRecord { .. })));
     assert_eq!(with(right).unwrap(), bodies);
 }
 
@@ -64,9 +56,6 @@ fn entries_that_fit_a_segment_only_in_plaintext_are_written() {
     let large = (12_190..12_260).step_by(7).map(|bytes| (2, bytes));
     for (count, bytes) in large.chain([(1_000, 1)]) {
         let bodies = vec![Bytes::from(vec![7; bytes]); count];
-        assert!(
-            read(&written(&bodies)).unwrap() == bodies,
-            "{count} of {bytes} bytes"
-        );
+        assert!(read(&written(&bodies)).unwrap() == bodies, "{count} of {bytes} bytes");
     }
 }

@@ -28,12 +28,7 @@ impl Filling {
         // The identity and the manifest have a little more than two blocks.
         disk.limit(Some(segments * SEGMENT + 3 * 4096));
         let process = Process::start(&disk).unwrap();
-        Filling {
-            disk,
-            process,
-            next: 1,
-            durable: Arc::default(),
-        }
+        Filling { disk, process, next: 1, durable: Arc::default() }
     }
 
     fn work(&self) {
@@ -87,8 +82,7 @@ impl Filling {
             count.fetch_add(1, Ordering::Relaxed);
         };
         let log = self.process.wal.group(group);
-        log.save_vote(Bytes::from_static(vote.as_bytes()), Box::new(done))
-            .unwrap();
+        log.save_vote(Bytes::from_static(vote.as_bytes()), Box::new(done)).unwrap();
         self.work();
         saved.load(Ordering::Relaxed) == 1
     }
@@ -197,12 +191,8 @@ fn a_log_opens_on_a_full_disk() {
     let log = process.wal.group(FILLED);
     let last = log.last_index().unwrap();
     log.purge(last, Bytes::new()).unwrap();
-    log.append(
-        LogIndex(last.0 + 1),
-        vec![Bytes::from(vec![1; 3_000])],
-        Box::new(|r| r.unwrap()),
-    )
-    .unwrap();
+    log.append(LogIndex(last.0 + 1), vec![Bytes::from(vec![1; 3_000])], Box::new(|r| r.unwrap()))
+        .unwrap();
     for _ in 0..3 {
         process.wal.tick().unwrap();
         process.hand.work();

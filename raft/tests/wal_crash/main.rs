@@ -82,11 +82,7 @@ fn check_hint(wal: &Wal, script: &Script, group: u64, what: &str) {
     if log.purged().is_none_or(|(purged, _)| hint.index > purged.0) {
         let run = log.read(hint.index..hint.index + 1, usize::MAX).unwrap();
         let named = run.bodies.first().map(id_of);
-        assert_eq!(
-            named,
-            Some(hint),
-            "{what}: group {group} lacks what its hint names"
-        );
+        assert_eq!(named, Some(hint), "{what}: group {group} lacks what its hint names");
     }
 }
 
@@ -108,16 +104,11 @@ async fn check_start(disk: &CrashDisk, script: &Arc<Mutex<Script>>, what: &str) 
 /// on.
 fn check_lasts(disk: &CrashDisk, found: &State, dice: &mut Dice, what: &str) {
     disk.power_loss(dice);
-    assert_eq!(
-        &check(disk, None, what),
-        found,
-        "{what}: changed after a power loss"
-    );
+    assert_eq!(&check(disk, None, what), found, "{what}: changed after a power loss");
     let process = Process::start(disk).unwrap();
     let log = process.wal.group(GroupId(GROUPS));
     let body = Bytes::from_static(b"new");
-    log.append(LogIndex(1), vec![body.clone()], Box::new(|_| {}))
-        .unwrap();
+    log.append(LogIndex(1), vec![body.clone()], Box::new(|_| {})).unwrap();
     process.hand.work();
     disk.power_loss(dice);
     let process = Process::start(disk).unwrap();

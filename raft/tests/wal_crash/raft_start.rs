@@ -26,10 +26,7 @@ pub(crate) async fn start(log: GroupLog) -> Result<Option<LogId>, String> {
         Some((_, description)) => Some(decode_log_id(description).map_err(|e| e.to_string())?),
         None => None,
     };
-    let machine = Applied {
-        last: Arc::new(Mutex::new(checkpoint)),
-        ..Applied::default()
-    };
+    let machine = Applied { last: Arc::new(Mutex::new(checkpoint)), ..Applied::default() };
     let last = machine.last.clone();
     let config = Config {
         snapshot_policy: SnapshotPolicy::Never,
@@ -93,8 +90,8 @@ impl RaftNetworkV2<TypeConfig> for Nobody {
         _: impl Future<Output = ReplicationClosed> + OptionalSend + 'static,
         _: RPCOption,
     ) -> Result<SnapshotResponse<TypeConfig>, StreamingError<TypeConfig>> {
-        Err(StreamingError::Network(NetworkError::new(
-            &openraft::AnyError::error("nobody is there"),
-        )))
+        Err(StreamingError::Network(NetworkError::new(&openraft::AnyError::error(
+            "nobody is there",
+        ))))
     }
 }

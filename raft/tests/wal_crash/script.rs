@@ -85,9 +85,7 @@ impl Script {
         let acknowledged = self.acknowledged.load(Ordering::Relaxed);
         let possible = &self.states[acknowledged..];
         possible.contains(found)
-            || possible
-                .windows(2)
-                .any(|pair| is_between(found, &pair[0], &pair[1]))
+            || possible.windows(2).any(|pair| is_between(found, &pair[0], &pair[1]))
     }
 
     fn operation(&mut self, state: &mut State) -> Option<()> {
@@ -192,10 +190,7 @@ impl Script {
         let description = encode_log_id(&id);
         said.entries = said.entries.split_off(&(upto + 1));
         said.purged = Some((upto, description.clone()));
-        self.wal
-            .group(GroupId(group))
-            .purge(LogIndex(upto), description)
-            .ok()
+        self.wal.group(GroupId(group)).purge(LogIndex(upto), description).ok()
     }
 
     /// To be called when the operation that is being made is durable.

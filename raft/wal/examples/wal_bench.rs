@@ -60,10 +60,7 @@ async fn run(wal: &Wal, writers: u64, span: Duration) -> Result<u64, Box<dyn std
     for group in 0..GROUPS {
         let log = wal.group(GroupId(group));
         let next = log.range().end;
-        groups.push(Arc::new(Group {
-            log,
-            next: Mutex::new(next),
-        }));
+        groups.push(Arc::new(Group { log, next: Mutex::new(next) }));
     }
     let mut tasks = Vec::new();
     for writer in 0..writers {
@@ -94,9 +91,7 @@ impl Group {
             let mut next = self.next.lock().await;
             let body = Bytes::from(vec![7; BODY_BYTES]);
             let answer = Box::new(move |result| drop(done.send(result)));
-            self.log
-                .append(LogIndex(*next), vec![body], answer)
-                .expect("the log takes it");
+            self.log.append(LogIndex(*next), vec![body], answer).expect("the log takes it");
             *next += 1;
             if next.is_multiple_of(PURGE_EVERY) {
                 let last = LogIndex(*next - 1);

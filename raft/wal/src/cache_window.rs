@@ -18,11 +18,7 @@ pub(super) struct CacheWindow {
 
 impl CacheWindow {
     pub(super) fn new(bytes_max: usize) -> CacheWindow {
-        CacheWindow {
-            bytes_max,
-            bytes: 0,
-            appends: VecDeque::new(),
-        }
+        CacheWindow { bytes_max, bytes: 0, appends: VecDeque::new() }
     }
 
     /// Entries up to `last` of the group, `bytes` of them new, were written.

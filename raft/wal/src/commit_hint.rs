@@ -55,11 +55,7 @@ impl Hints {
             return None;
         }
         self.durable += 1;
-        let durable = if planted(Bug::HintAhead) {
-            u64::MAX
-        } else {
-            self.durable
-        };
+        let durable = if planted(Bug::HintAhead) { u64::MAX } else { self.durable };
         let is_ready = |hint: &mut Queued| hint.0 <= durable;
         if let Some((_, newest)) = self.newest.take_if(is_ready) {
             self.oldest = None;

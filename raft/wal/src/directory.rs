@@ -69,9 +69,7 @@ impl Directory {
                 WalError::io("lock", path, error)
             }
         })?;
-        let names = disk
-            .list(path)
-            .map_err(|error| WalError::io("list", path, error))?;
+        let names = disk.list(path).map_err(|error| WalError::io("list", path, error))?;
         let files: Vec<PathBuf> = with_suffix(&names, SEGMENT_SUFFIX).cloned().collect();
         let log = identify(env, path, files.is_empty())?;
         let last_name = files.iter().filter_map(|file| number(file)).max();
@@ -134,9 +132,7 @@ impl Directory {
     }
 
     fn sync(&self) -> Result<(), WalError> {
-        self.disk
-            .sync_dir(&self.path)
-            .map_err(|error| WalError::io("sync", &self.path, error))
+        self.disk.sync_dir(&self.path).map_err(|error| WalError::io("sync", &self.path, error))
     }
 
     /// Prepares a file as segment `sequence`, with a durable header and manifest. `None` if no file
@@ -226,10 +222,8 @@ impl Directory {
             .map_err(|error| WalError::io("rename", &spare.path, error))?;
         self.sync()?;
         // A handle need not follow its file to another name: the simulated disk's do not.
-        let file = self
-            .disk
-            .open(&path, false)
-            .map_err(|error| WalError::io("open", &path, error))?;
+        let file =
+            self.disk.open(&path, false).map_err(|error| WalError::io("open", &path, error))?;
         let bytes = spare.bytes;
         Ok(Some(FreeFile::new(path, file, bytes)))
     }
@@ -237,17 +231,11 @@ impl Directory {
     /// Creates a file and reserves its space. Leaves nothing behind if the disk is full.
     fn create(&mut self, bytes: u64) -> Result<FreeFile, WalError> {
         let path = self.new_path();
-        let file = self
-            .disk
-            .open(&path, true)
-            .map_err(|error| WalError::io("create", &path, error))?;
+        let file =
+            self.disk.open(&path, true).map_err(|error| WalError::io("create", &path, error))?;
         // No spare stands in for an oversize file, so its space has to be certain.
         let is_oversize = bytes > self.segment_bytes;
-        let reserved = if is_oversize {
-            file.reserve(bytes)
-        } else {
-            file.allocate(bytes)
-        };
+        let reserved = if is_oversize { file.reserve(bytes) } else { file.allocate(bytes) };
         if let Err(error) = reserved {
             if is_no_space(&error) {
                 self.remove(&path)?;
@@ -342,9 +330,7 @@ fn with_suffix<'a>(names: &'a [PathBuf], suffix: &str) -> impl Iterator<Item = &
 fn find_spares(disk: &dyn Disk, names: &[PathBuf], segment_bytes: u64) -> Result<Spares, WalError> {
     let spares = Spares::default();
     for path in with_suffix(names, SPARE_SUFFIX) {
-        let file = disk
-            .open(path, false)
-            .map_err(|error| WalError::io("open", path, error))?;
+        let file = disk.open(path, false).map_err(|error| WalError::io("open", path, error))?;
         let bytes = file.len().map_err(|error| WalError::io("measure", path, error))?;
         if bytes == segment_bytes && spares.available() <= RESERVE_FILES {
             let path = path.clone();
@@ -361,15 +347,12 @@ fn find_spares(disk: &dyn Disk, names: &[PathBuf], segment_bytes: u64) -> Result
 
 /// Whether the store keeps the file (`links.rs`).
 fn is_linked(file: &dyn DiskFile, path: &Path) -> Result<bool, WalError> {
-    let links = file
-        .links()
-        .map_err(|error| WalError::io("measure", path, error))?;
+    let links = file.links().map_err(|error| WalError::io("measure", path, error))?;
     Ok(links > 1)
 }
 
 fn remove_file(disk: &dyn Disk, path: &Path) -> Result<(), WalError> {
-    disk.remove_file(path)
-        .map_err(|error| WalError::io("remove", path, error))
+    disk.remove_file(path).map_err(|error| WalError::io("remove", path, error))
 }
 
 fn write_durably(
@@ -378,10 +361,8 @@ fn write_durably(
     bytes: &[u8],
     offset: u64,
 ) -> Result<(), WalError> {
-    file.write_all_at(bytes, offset)
-        .map_err(|error| WalError::io("write", path, error))?;
-    file.sync_data()
-        .map_err(|error| WalError::io("sync", path, error))
+    file.write_all_at(bytes, offset).map_err(|error| WalError::io("write", path, error))?;
+    file.sync_data().map_err(|error| WalError::io("sync", path, error))
 }
 
 fn number(path: &Path) -> Option<u64> {
@@ -391,17 +372,11 @@ fn number(path: &Path) -> Option<u64> {
 /// The directory's random number; written if the directory is new.
 fn identify(env: &Env, directory: &Path, is_new: bool) -> Result<u64, WalError> {
     let path = directory.join(IDENTITY_NAME);
-    let file = env
-        .disk
-        .open(&path, true)
-        .map_err(|error| WalError::io("open", &path, error))?;
-    let bytes = file
-        .len()
-        .map_err(|error| WalError::io("measure", &path, error))?;
+    let file = env.disk.open(&path, true).map_err(|error| WalError::io("open", &path, error))?;
+    let bytes = file.len().map_err(|error| WalError::io("measure", &path, error))?;
     if bytes >= IDENTITY_BYTES as u64 {
         let mut identity = [0; IDENTITY_BYTES];
-        file.read_exact_at(&mut identity, 0)
-            .map_err(|error| WalError::io("read", &path, error))?;
+        file.read_exact_at(&mut identity, 0).map_err(|error| WalError::io("read", &path, error))?;
         match decode_identity(&identity) {
             // After a crash before the sync, it may be only in the page cache.
             Ok(log) if planted(Bug::CacheTrusted) => return Ok(log),
@@ -419,8 +394,6 @@ fn identify(env: &Env, directory: &Path, is_new: bool) -> Result<u64, WalError> 
     }
     let log = env.random.next_u64();
     write_durably(&*file, &path, &encode_identity(log), 0)?;
-    env.disk
-        .sync_dir(directory)
-        .map_err(|error| WalError::io("sync", directory, error))?;
+    env.disk.sync_dir(directory).map_err(|error| WalError::io("sync", directory, error))?;
     Ok(log)
 }

@@ -26,12 +26,7 @@ pub(super) struct FreeFile {
 impl FreeFile {
     /// A file whose space may only be reserved.
     pub(super) fn new(path: PathBuf, file: Arc<dyn DiskFile>, bytes: u64) -> FreeFile {
-        FreeFile {
-            path,
-            file,
-            bytes,
-            is_recycled: false,
-        }
+        FreeFile { path, file, bytes, is_recycled: false }
     }
 
     /// Writes the header of segment `sequence`; it is durable when this returns.
@@ -50,11 +45,7 @@ impl FreeFile {
             is_recycled: self.is_recycled,
             usage: Usage::default(),
         };
-        let header = SegmentHeader {
-            log,
-            sequence,
-            capacity,
-        };
+        let header = SegmentHeader { log, sequence, capacity };
         segment.write(&header.encode(), 0)?;
         Ok(segment)
     }
@@ -78,11 +69,7 @@ pub(super) struct Found {
 impl Found {
     /// Looks into `files`, which are those of log `log`.
     pub(super) fn read(disk: &dyn Disk, log: u64, files: Vec<PathBuf>) -> Result<Found, WalError> {
-        let mut found = Found {
-            log,
-            segments: Vec::new(),
-            free: VecDeque::new(),
-        };
+        let mut found = Found { log, segments: Vec::new(), free: VecDeque::new() };
         for path in files {
             found.add(disk, path)?;
         }
@@ -101,12 +88,8 @@ impl Found {
     }
 
     fn add(&mut self, disk: &dyn Disk, path: PathBuf) -> Result<(), WalError> {
-        let file = disk
-            .open(&path, false)
-            .map_err(|error| WalError::io("open", &path, error))?;
-        let bytes = file
-            .len()
-            .map_err(|error| WalError::io("measure", &path, error))?;
+        let file = disk.open(&path, false).map_err(|error| WalError::io("open", &path, error))?;
+        let bytes = file.len().map_err(|error| WalError::io("measure", &path, error))?;
         match read_header(&path, &*file, bytes)? {
             Some(header) if header.log == self.log => self.segments.push(Segment {
                 sequence: header.sequence,
@@ -147,8 +130,7 @@ impl Found {
                 Some(sequence) => {
                     tracing::warn!(path = %free.path.display(), sequence, "restored the header of a segment");
                     let capacity = free.bytes;
-                    self.segments
-                        .push(free.into_segment(self.log, sequence, capacity)?);
+                    self.segments.push(free.into_segment(self.log, sequence, capacity)?);
                 }
                 None => {
                     self.reject_batches(&free, [oldest.saturating_sub(1), newest + 1])?;
@@ -209,14 +191,10 @@ fn read_header(
         return Ok(None);
     }
     let mut header = vec![0; SEGMENT_HEADER_BYTES as usize];
-    file.read_exact_at(&mut header, 0)
-        .map_err(|error| WalError::io("read", path, error))?;
+    file.read_exact_at(&mut header, 0).map_err(|error| WalError::io("read", path, error))?;
     match SegmentHeader::decode(&header) {
         Ok(header) => Ok(Some(header)),
         Err(HeaderError::Invalid) => Ok(None),
-        Err(HeaderError::Version(found)) => Err(WalError::Version {
-            path: path.to_owned(),
-            found,
-        }),
+        Err(HeaderError::Version(found)) => Err(WalError::Version { path: path.to_owned(), found }),
     }
 }

@@ -236,11 +236,7 @@ mod tests {
     use super::*;
 
     fn at(offset: u32) -> Location {
-        Location {
-            segment: 1,
-            offset,
-            body_bytes: 1,
-        }
+        Location { segment: 1, offset, body_bytes: 1 }
     }
 
     fn body() -> Bytes {

@@ -110,19 +110,11 @@ pub enum WalError {
 impl WalError {
     pub(super) fn io(action: &'static str, path: &Path, source: io::Error) -> WalError {
         let (path, source) = (path.to_owned(), Arc::new(source));
-        WalError::Io {
-            action,
-            path,
-            source,
-        }
+        WalError::Io { action, path, source }
     }
 
     pub(super) fn damaged(path: &Path, offset: u64, reason: impl Into<String>) -> WalError {
-        WalError::Damaged {
-            path: path.to_owned(),
-            offset,
-            reason: reason.into(),
-        }
+        WalError::Damaged { path: path.to_owned(), offset, reason: reason.into() }
     }
 }
 

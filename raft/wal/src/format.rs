@@ -194,11 +194,7 @@ fn check_header(bytes: &[u8], magic: &[u8; 8]) -> Result<(), HeaderError> {
     let crc = crc32c::crc32c(&bytes[..12]);
     let crc = crc32c::crc32c_append(crc, &[0; 4]);
     let crc = crc32c::crc32c_append(crc, &bytes[16..]);
-    if crc == u32_at(bytes, 12) {
-        Ok(())
-    } else {
-        Err(HeaderError::Invalid)
-    }
+    if crc == u32_at(bytes, 12) { Ok(()) } else { Err(HeaderError::Invalid) }
 }
 
 /// Where the CRCs of a segment start from. Different for 2^32 sequence numbers in a row.
@@ -294,11 +290,7 @@ pub(crate) fn encode_record(
     let start = buffer.len();
     buffer.extend_from_slice(&header);
     buffer.extend_from_slice(body);
-    cipher.encrypt(
-        context(salt, kind, group, index),
-        buffer,
-        start + RECORD_HEADER_BYTES,
-    );
+    cipher.encrypt(context(salt, kind, group, index), buffer, start + RECORD_HEADER_BYTES);
     let crc = crc32c::crc32c_append(salt, &buffer[start + 4..]);
     buffer[start..start + 4].copy_from_slice(&crc.to_le_bytes());
 }
@@ -337,10 +329,8 @@ pub(crate) fn decode_record(
         return Err(RecordError::Invalid("a record has an index that no log reaches"));
     }
     let group = u64_at(record, 8);
-    let body = cipher.decrypt(
-        context(salt, kind, group, index),
-        &mut record[RECORD_HEADER_BYTES..],
-    );
+    let body =
+        cipher.decrypt(context(salt, kind, group, index), &mut record[RECORD_HEADER_BYTES..]);
     Ok(RecordHeader {
         kind,
         group,
@@ -355,11 +345,7 @@ mod tests {
 
     #[test]
     fn headers_come_back_and_reject_what_they_do_not_know() {
-        let header = SegmentHeader {
-            log: 7,
-            sequence: 9,
-            capacity: 1 << 20,
-        };
+        let header = SegmentHeader { log: 7, sequence: 9, capacity: 1 << 20 };
         let mut bytes = header.encode();
         assert_eq!(SegmentHeader::decode(&bytes), Ok(header));
         bytes[30] ^= 1;
@@ -376,22 +362,14 @@ mod tests {
     #[test]
     fn numbers_that_no_log_reaches_are_damage() {
         let segment = |sequence, capacity| {
-            let header = SegmentHeader {
-                log: 7,
-                sequence,
-                capacity,
-            };
+            let header = SegmentHeader { log: 7, sequence, capacity };
             SegmentHeader::decode(&header.encode()).is_ok()
         };
         assert!(segment(NUMBER_MAX, WalOptions::SEGMENT_BYTES_MAX));
         assert!(!segment(NUMBER_MAX + 1, 1) && !segment(1, WalOptions::SEGMENT_BYTES_MAX + 1));
 
         let batch = |number, body_bytes, records| {
-            let header = BatchHeader {
-                number,
-                body_bytes,
-                records,
-            };
+            let header = BatchHeader { number, body_bytes, records };
             BatchHeader::decode(&header.encode(5), 5).is_some()
         };
         assert!(batch(NUMBER_MAX, 25, 1));

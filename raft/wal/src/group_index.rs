@@ -40,9 +40,6 @@ impl GroupIndexState {
 
 impl GroupIndex {
     pub(super) fn new(id: GroupId, state: GroupIndexState) -> Arc<GroupIndex> {
-        Arc::new(GroupIndex {
-            id,
-            state: Mutex::new(state),
-        })
+        Arc::new(GroupIndex { id, state: Mutex::new(state) })
     }
 }

@@ -38,10 +38,7 @@ impl GroupLog {
 
     /// Adds entries from index `first` on; they can be read at once.
     pub fn append(&self, first: LogIndex, bodies: Vec<Bytes>, done: Done) -> Result<(), WalError> {
-        if let Some(body) = bodies
-            .iter()
-            .find(|body| body.len() > WalOptions::ENTRY_BYTES_MAX)
-        {
+        if let Some(body) = bodies.iter().find(|body| body.len() > WalOptions::ENTRY_BYTES_MAX) {
             return Err(WalError::TooLarge { bytes: body.len() });
         }
         let mut state = self.lock()?;
@@ -58,10 +55,7 @@ impl GroupLog {
         while !rest.is_empty() || done.is_some() {
             let count = self.shared.options.bodies_of_segment(rest, &self.shared.cipher);
             let (part, others) = rest.split_at(count);
-            let action = Action::Append {
-                first: next,
-                bodies: part.to_vec(),
-            };
+            let action = Action::Append { first: next, bodies: part.to_vec() };
             let is_last = others.is_empty();
             self.push(&mut state, action, done.take_if(|_| is_last))?;
             next += part.len() as u64;
@@ -77,12 +71,8 @@ impl GroupLog {
     /// Replaces the vote.
     pub fn save_vote(&self, vote: Bytes, done: Done) -> Result<(), WalError> {
         let mut state = self.lock()?;
-        let action = Action::Mark {
-            kind: RecordKind::Vote,
-            index: 0,
-            body: vote.clone(),
-            dead: Vec::new(),
-        };
+        let action =
+            Action::Mark { kind: RecordKind::Vote, index: 0, body: vote.clone(), dead: Vec::new() };
         self.push(&mut state, action, Some(done))?;
         state.vote = Some(vote);
         drop(state);
@@ -128,12 +118,8 @@ impl GroupLog {
         }
         let dead = state.entries.purge(last.0 + 1);
         state.purged = Some((last, description.clone()));
-        let action = Action::Mark {
-            kind: RecordKind::Purge,
-            index: last.0,
-            body: description,
-            dead,
-        };
+        let action =
+            Action::Mark { kind: RecordKind::Purge, index: last.0, body: description, dead };
         self.push(&mut state, action, None)?;
         drop(state);
         self.waker.wake();
@@ -194,10 +180,7 @@ impl GroupLog {
         let end = state.entries.end();
         let dead = state.entries.purge(end);
         self.push(&mut state, Action::Forget { dead }, Some(done))?;
-        *state = GroupIndexState {
-            is_forgotten: true,
-            ..GroupIndexState::default()
-        };
+        *state = GroupIndexState { is_forgotten: true, ..GroupIndexState::default() };
         drop(state);
         self.waker.wake();
         Ok(())
@@ -217,11 +200,7 @@ impl GroupLog {
         action: Action,
         done: Option<Done>,
     ) -> Result<(), WalError> {
-        self.shared.push(Op {
-            group: self.group.clone(),
-            action,
-            done,
-        })?;
+        self.shared.push(Op { group: self.group.clone(), action, done })?;
         state.hints.queue();
         Ok(())
     }
@@ -234,10 +213,7 @@ impl GroupLog {
             Source::Disk(_) => None,
         });
         let first = LogIndex(first);
-        Some(Run {
-            first,
-            bodies: bodies.collect::<Option<_>>()?,
-        })
+        Some(Run { first, bodies: bodies.collect::<Option<_>>()? })
     }
 
     /// Frees the memory of durable entries before `end`. Later reads of them go to the disk.
@@ -320,10 +296,7 @@ impl GroupLog {
         segment.read(&mut record, offset)?;
         let header = decode_record(&mut record, cipher, segment.salt);
         let header = header.map_err(|error| match error {
-            RecordError::Decrypt => WalError::Decrypt {
-                path: segment.path.clone(),
-                offset,
-            },
+            RecordError::Decrypt => WalError::Decrypt { path: segment.path.clone(), offset },
             RecordError::Invalid(reason) => WalError::damaged(&segment.path, offset, reason),
             RecordError::Kind(kind) => {
                 WalError::damaged(&segment.path, offset, format!("kind {kind}"))

@@ -106,11 +106,7 @@ impl Wal {
             allocator.clone(),
         );
         let waker = env.workers.run("wal", Box::new(move || writer.step()));
-        Ok(Wal {
-            shared,
-            waker,
-            allocator,
-        })
+        Ok(Wal { shared, waker, allocator })
     }
 
     /// The log of a group, empty if it is not known yet.
@@ -200,19 +196,11 @@ impl Wal {
 
     fn for_no_group(&self, action: Action, done: Option<Done>) -> Op {
         let group = GroupIndex::new(GroupId(u64::MAX), GroupIndexState::default());
-        Op {
-            group,
-            action,
-            done,
-        }
+        Op { group, action, done }
     }
 
     fn handle(&self, group: Arc<GroupIndex>) -> GroupLog {
-        GroupLog {
-            shared: self.shared.clone(),
-            group,
-            waker: self.waker.clone(),
-        }
+        GroupLog { shared: self.shared.clone(), group, waker: self.waker.clone() }
     }
 }
 

@@ -61,13 +61,7 @@ impl Wal {
         let group = self.shared.groups.read().get(&group).cloned()?;
         let at = group.state.lock().entries.location(index.0)?;
         // An entry that is not durable has no segment yet.
-        let is_kept = self
-            .shared
-            .segments
-            .read()
-            .get(&at.segment)?
-            .usage
-            .is_mostly_kept();
+        let is_kept = self.shared.segments.read().get(&at.segment)?.usage.is_mostly_kept();
         (is_kept && self.space() == LogSpace::Ample).then_some(Extent {
             segment: at.segment,
             offset: at.offset + RECORD_HEADER_BYTES as u32,

@@ -44,11 +44,8 @@ pub(super) struct Live {
 
 impl Live {
     pub(super) fn new(first: Arc<Segment>) -> Live {
-        let mut live = Live {
-            uses: VecDeque::new(),
-            marks: FxHashMap::default(),
-            carry: BTreeMap::new(),
-        };
+        let mut live =
+            Live { uses: VecDeque::new(), marks: FxHashMap::default(), carry: BTreeMap::new() };
         live.advance(first);
         live
     }
@@ -64,11 +61,7 @@ impl Live {
 
     /// `segment` is written from now on.
     pub(super) fn advance(&mut self, segment: Arc<Segment>) {
-        self.uses.push_back(Use {
-            segment,
-            entries: 0,
-            marks: FxHashSet::default(),
-        });
+        self.uses.push_back(Use { segment, entries: 0, marks: FxHashSet::default() });
     }
 
     /// Removes the last segment, which recovery found empty.
@@ -96,11 +89,7 @@ impl Live {
         segment: u64,
     ) {
         self.used(segment).marks.insert((group, kind));
-        let mark = Mark {
-            segment,
-            index,
-            body,
-        };
+        let mark = Mark { segment, index, body };
         self.marks.insert((group, kind), mark);
     }
 
@@ -167,9 +156,7 @@ impl Live {
 
     fn used(&mut self, segment: u64) -> &mut Use {
         let oldest = self.uses.front().map_or(0, |oldest| oldest.segment.sequence);
-        let at = segment
-            .checked_sub(oldest)
-            .and_then(|at| usize::try_from(at).ok());
+        let at = segment.checked_sub(oldest).and_then(|at| usize::try_from(at).ok());
         at.and_then(|at| self.uses.get_mut(at))
             .expect("a segment is not recycled while something in it is needed")
     }

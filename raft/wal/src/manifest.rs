@@ -78,32 +78,17 @@ impl Manifest {
         prepared: u64,
     ) -> Result<Manifest, WalError> {
         let (path, new) = (directory.join(NAME), directory.join(NEW_NAME));
-        let slot = ManifestSlot {
-            log,
-            count: 0,
-            prepared,
-            sealed: 0,
-        };
-        let file = disk
-            .open(&new, true)
-            .map_err(|error| WalError::io("create", &new, error))?;
-        let mut manifest = Manifest {
-            path: new.clone(),
-            file,
-            slot,
-        };
+        let slot = ManifestSlot { log, count: 0, prepared, sealed: 0 };
+        let file = disk.open(&new, true).map_err(|error| WalError::io("create", &new, error))?;
+        let mut manifest = Manifest { path: new.clone(), file, slot };
         for _ in 0..SLOTS {
             manifest.write(manifest.slot)?;
         }
         let slot = manifest.slot;
-        disk.rename(&new, &path)
-            .map_err(|error| WalError::io("rename", &new, error))?;
-        disk.sync_dir(directory)
-            .map_err(|error| WalError::io("sync", directory, error))?;
+        disk.rename(&new, &path).map_err(|error| WalError::io("rename", &new, error))?;
+        disk.sync_dir(directory).map_err(|error| WalError::io("sync", directory, error))?;
         // A handle need not follow its file to another name: the simulated disk's do not.
-        let file = disk
-            .open(&path, false)
-            .map_err(|error| WalError::io("open", &path, error))?;
+        let file = disk.open(&path, false).map_err(|error| WalError::io("open", &path, error))?;
         Ok(Manifest { path, file, slot })
     }
 
@@ -119,33 +104,22 @@ impl Manifest {
 
     /// Notes that segment `prepared` is the newest; durable when it returns.
     pub(super) fn prepare(&mut self, prepared: u64) -> Result<(), WalError> {
-        self.write(ManifestSlot {
-            prepared,
-            ..self.slot
-        })
+        self.write(ManifestSlot { prepared, ..self.slot })
     }
 
     /// Notes that batch `sealed` is durable; durable itself when it returns.
     pub(super) fn seal(&mut self, sealed: u64) -> Result<(), WalError> {
-        self.write(ManifestSlot {
-            sealed,
-            ..self.slot
-        })
+        self.write(ManifestSlot { sealed, ..self.slot })
     }
 
     fn write(&mut self, slot: ManifestSlot) -> Result<(), WalError> {
-        let slot = ManifestSlot {
-            count: slot.count + 1,
-            ..slot
-        };
+        let slot = ManifestSlot { count: slot.count + 1, ..slot };
         let mut bytes = vec![0; SLOT_BYTES as usize];
         bytes[..MANIFEST_USED].copy_from_slice(&slot.encode());
         self.file
             .write_all_at(&bytes, slot.count % SLOTS * SLOT_BYTES)
             .map_err(|error| WalError::io("write", &self.path, error))?;
-        self.file
-            .sync_data()
-            .map_err(|error| WalError::io("sync", &self.path, error))?;
+        self.file.sync_data().map_err(|error| WalError::io("sync", &self.path, error))?;
         self.slot = slot;
         Ok(())
     }

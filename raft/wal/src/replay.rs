@@ -50,11 +50,7 @@ pub(super) fn replay(
     let mut segments = segments.into_iter().map(Arc::new);
     let first = segments.next();
     let first = first.expect("one was prepared if there was none");
-    let mut replay = Replay {
-        cipher,
-        groups: BTreeMap::new(),
-        live: Live::new(first.clone()),
-    };
+    let mut replay = Replay { cipher, groups: BTreeMap::new(), live: Live::new(first.clone()) };
     // The oldest segment tells where numbering stands; an empty log begins with 1.
     let mut end = replay.segment(&first, None)?;
     let mut used = vec![first];
@@ -85,11 +81,7 @@ pub(super) fn replay(
         groups: replay.groups,
         segments: used,
         live: replay.live,
-        tail: Tail {
-            next,
-            position: end.position,
-            next_batch: end.next_batch,
-        },
+        tail: Tail { next, position: end.position, next_batch: end.next_batch },
     })
 }
 
@@ -136,10 +128,7 @@ fn clean_tail(
         }
         next.wipe_batch(SEGMENT_HEADER_BYTES)?;
     }
-    active
-        .file
-        .sync_data()
-        .map_err(|error| WalError::io("sync", &active.path, error))
+    active.file.sync_data().map_err(|error| WalError::io("sync", &active.path, error))
 }
 
 /// Where the log ends as far as it was read.
@@ -167,11 +156,7 @@ impl Replay<'_> {
         let mut next_batch = before.map(|end| end.next_batch);
         let torn = loop {
             match scanner.batch(position, self.cipher)? {
-                Found::Batch {
-                    number,
-                    records,
-                    end,
-                } => {
+                Found::Batch { number, records, end } => {
                     if let Some(expected) = next_batch.filter(|expected| *expected != number) {
                         return Err(misnumbered(segment, position, before, expected, number));
                     }

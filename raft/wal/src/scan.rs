@@ -47,15 +47,9 @@ pub(super) struct Scanner<'a> {
 
 impl<'a> Scanner<'a> {
     pub(super) fn new(segment: &'a Segment) -> Result<Scanner<'a>, WalError> {
-        let bytes = segment
-            .file
-            .len()
-            .map_err(|error| WalError::io("measure", &segment.path, error))?;
-        Ok(Scanner {
-            segment,
-            end: bytes.min(segment.capacity),
-            buffer: Vec::new(),
-        })
+        let bytes =
+            segment.file.len().map_err(|error| WalError::io("measure", &segment.path, error))?;
+        Ok(Scanner { segment, end: bytes.min(segment.capacity), buffer: Vec::new() })
     }
 
     /// Reads the batch at `position`.
@@ -101,11 +95,7 @@ impl<'a> Scanner<'a> {
             let start = at + RECORD_HEADER_BYTES;
             let end = start + record.body_bytes as usize;
             at = end + cipher.overhead_bytes();
-            records.push(Record {
-                header: record,
-                offset,
-                body: start..end,
-            });
+            records.push(Record { header: record, offset, body: start..end });
         }
         if at != self.buffer.len() {
             return nothing(body_at + at as u64, "a batch is longer than its records");

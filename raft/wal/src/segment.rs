@@ -49,16 +49,9 @@ impl Segment {
     /// Rewrites the header and `batch` in place. After a failed sync, the page cache may hold clean
     /// pages that the disk lacks.
     pub(super) fn write_again(&self, log: u64, batch: Range<u64>) -> Result<(), WalError> {
-        let header = SegmentHeader {
-            log,
-            sequence: self.sequence,
-            capacity: self.capacity,
-        };
+        let header = SegmentHeader { log, sequence: self.sequence, capacity: self.capacity };
         self.write_unsynced(&header.encode(), 0)?;
-        let length = self
-            .file
-            .len()
-            .map_err(|error| WalError::io("measure", &self.path, error))?;
+        let length = self.file.len().map_err(|error| WalError::io("measure", &self.path, error))?;
         // A batch's padding may be beyond the end of a file that was cut off.
         let mut bytes = vec![0; batch.end.min(length).saturating_sub(batch.start) as usize];
         self.read(&mut bytes, batch.start)?;
@@ -66,9 +59,7 @@ impl Segment {
     }
 
     fn sync(&self) -> Result<(), WalError> {
-        self.file
-            .sync_data()
-            .map_err(|error| WalError::io("sync", &self.path, error))
+        self.file.sync_data().map_err(|error| WalError::io("sync", &self.path, error))
     }
 
     /// Removes what may look like a batch at `offset`, so that a later recovery does not stumble

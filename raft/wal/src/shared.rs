@@ -37,12 +37,7 @@ pub(super) enum Action {
     /// Entries from an index on.
     Append { first: u64, bodies: Vec<Bytes> },
     /// A vote or a purge.
-    Mark {
-        kind: RecordKind,
-        index: u64,
-        body: Bytes,
-        dead: DeadEntries,
-    },
+    Mark { kind: RecordKind, index: u64, body: Bytes, dead: DeadEntries },
     /// Entries from an index on are gone.
     Truncate { end: u64, dead: DeadEntries },
     /// The group is gone.

@@ -72,10 +72,8 @@ impl Wal {
     /// usual size. So does the active one, because no purge frees it.
     fn bytes_from(&self) -> BTreeMap<u64, u64> {
         let segments = self.shared.segments.read();
-        let mut sizes: BTreeMap<u64, u64> = segments
-            .values()
-            .map(|segment| (segment.sequence, segment.capacity))
-            .collect();
+        let mut sizes: BTreeMap<u64, u64> =
+            segments.values().map(|segment| (segment.sequence, segment.capacity)).collect();
         let (usual, mut sum) = (self.segment_bytes(), 0);
         for (age, bytes) in sizes.values_mut().rev().enumerate() {
             sum += if age == 0 { usual } else { usual.max(*bytes) };
@@ -132,9 +130,7 @@ impl Shared {
         if self.is_stalled.load(Ordering::Relaxed) {
             LogSpace::Full
         } else if self.spares.is_disk_full() {
-            LogSpace::Low {
-                reserve_bytes: self.reserve_bytes(),
-            }
+            LogSpace::Low { reserve_bytes: self.reserve_bytes() }
         } else {
             LogSpace::Ample
         }

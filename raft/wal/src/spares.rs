@@ -113,13 +113,7 @@ impl SpareAllocator {
         segment_bytes: u64,
         next_name: u64,
     ) -> SpareAllocator {
-        SpareAllocator {
-            spares,
-            disk,
-            directory,
-            segment_bytes,
-            next_name,
-        }
+        SpareAllocator { spares, disk, directory, segment_bytes, next_name }
     }
 
     /// Makes a file, if one is wanted.

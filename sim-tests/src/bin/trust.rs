@@ -40,11 +40,7 @@ fn main() -> anyhow::Result<()> {
     }
     println!("| bug | rule that finds it | first seed |\n|---|---|---|");
     let seeds = options.from..options.from + options.seeds;
-    for bug in BUGS
-        .iter()
-        .copied()
-        .filter(|one| bug.is_none_or(|bug| bug == *one))
-    {
+    for bug in BUGS.iter().copied().filter(|one| bug.is_none_or(|bug| bug == *one)) {
         let mut found = None;
         for seed in seeds.clone() {
             if let Some(rule) = rule_broken(bug, seed)? {
@@ -62,8 +58,7 @@ fn main() -> anyhow::Result<()> {
 
 fn named(name: &str) -> anyhow::Result<Bug> {
     let bug = BUGS.iter().find(|bug| format!("{bug:?}") == name);
-    bug.copied()
-        .ok_or_else(|| anyhow::anyhow!("there is no bug {name}, only {BUGS:?}"))
+    bug.copied().ok_or_else(|| anyhow::anyhow!("there is no bug {name}, only {BUGS:?}"))
 }
 
 fn show(bug: Option<Bug>, is_planted: bool, seed: u64, timeline: bool) {
@@ -79,14 +74,8 @@ fn show(bug: Option<Bug>, is_planted: bool, seed: u64, timeline: bool) {
 /// The first rule that a run in another process breaks.
 fn rule_broken(bug: Bug, seed: u64) -> anyhow::Result<Option<String>> {
     let mut run = Command::new(std::env::current_exe()?);
-    let output = run
-        .args(["--bug", &format!("{bug:?}"), "--play", &seed.to_string()])
-        .output()?;
-    anyhow::ensure!(
-        output.status.success(),
-        "seed {seed} with {bug:?}: {}",
-        output.status
-    );
+    let output = run.args(["--bug", &format!("{bug:?}"), "--play", &seed.to_string()]).output()?;
+    anyhow::ensure!(output.status.success(), "seed {seed} with {bug:?}: {}", output.status);
     let said = String::from_utf8_lossy(&output.stdout);
     Ok(said.lines().next().map(str::to_owned))
 }

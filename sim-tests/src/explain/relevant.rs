@@ -45,11 +45,7 @@ impl Relevant {
         if left_out > 0 {
             lines.push(format!("and {left_out} more; see --timeline"));
         }
-        Relevant {
-            lines,
-            calls,
-            began,
-        }
+        Relevant { lines, calls, began }
     }
 }
 
@@ -61,10 +57,7 @@ mod tests {
     use crate::history::{Outcome, Resource};
 
     fn queue() -> Resource {
-        Resource {
-            service: "sqs".to_owned(),
-            label: "q".to_owned(),
-        }
+        Resource { service: "sqs".to_owned(), label: "q".to_owned() }
     }
 
     fn call(number: usize, operation: &'static str, input: Value, reply: Value) -> Call {

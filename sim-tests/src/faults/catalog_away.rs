@@ -38,13 +38,10 @@ fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
         stage.cut(*a, *b);
         stage.cut(*b, *a);
     }
-    Ongoing::new(
-        format!("only nodes {one} and {other} hear of each other"),
-        move |stage| {
-            for (a, b) in &pairs {
-                stage.mend(*a, *b);
-                stage.mend(*b, *a);
-            }
-        },
-    )
+    Ongoing::new(format!("only nodes {one} and {other} hear of each other"), move |stage| {
+        for (a, b) in &pairs {
+            stage.mend(*a, *b);
+            stage.mend(*b, *a);
+        }
+    })
 }

@@ -23,10 +23,7 @@ fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
     let size = rng.range(100..JUMP_MS_MAX) as i64;
     let offset = if rng.percent(50) { size } else { -size };
     stage.host(node).dials.set_clock_offset_ms(offset);
-    Ongoing::new(
-        format!("the clock of node {node} is {offset} ms off"),
-        move |stage| {
-            stage.host(node).dials.set_clock_offset_ms(0);
-        },
-    )
+    Ongoing::new(format!("the clock of node {node} is {offset} ms off"), move |stage| {
+        stage.host(node).dials.set_clock_offset_ms(0);
+    })
 }

@@ -19,10 +19,7 @@ fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
     let node = stage.any_node(&mut rng);
     let delay = Duration::from_millis(rng.range(5..250));
     stage.host(node).dials.set_disk_delay(delay);
-    Ongoing::new(
-        format!("the disk of node {node} takes {delay:?} a round"),
-        move |stage| {
-            stage.host(node).dials.set_disk_delay(Duration::ZERO);
-        },
-    )
+    Ongoing::new(format!("the disk of node {node} takes {delay:?} a round"), move |stage| {
+        stage.host(node).dials.set_disk_delay(Duration::ZERO);
+    })
 }

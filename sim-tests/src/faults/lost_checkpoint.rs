@@ -31,10 +31,7 @@ fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
         _ => ("finds another", Harm::SpoiltCheckpoint(group, rng)),
     };
     stage.harm(node, harm);
-    Ongoing::new(
-        format!("node {node} is killed and {what} checkpoint of {group}"),
-        move |stage| {
-            stage.start(node);
-        },
-    )
+    Ongoing::new(format!("node {node} is killed and {what} checkpoint of {group}"), move |stage| {
+        stage.start(node);
+    })
 }

@@ -64,10 +64,7 @@ pub struct Ongoing {
 
 impl Ongoing {
     fn new(what: String, end: impl FnOnce(&mut Stage) + 'static) -> Ongoing {
-        Ongoing {
-            what,
-            end: Box::new(end),
-        }
+        Ongoing { what, end: Box::new(end) }
     }
 }
 

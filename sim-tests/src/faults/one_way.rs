@@ -21,12 +21,9 @@ fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
     for (a, b) in pairs(&from, &to) {
         stage.cut(a, b);
     }
-    Ongoing::new(
-        format!("nothing passes from nodes {from:?} to {to:?}"),
-        move |stage| {
-            for (a, b) in pairs(&from, &to) {
-                stage.mend(a, b);
-            }
-        },
-    )
+    Ongoing::new(format!("nothing passes from nodes {from:?} to {to:?}"), move |stage| {
+        for (a, b) in pairs(&from, &to) {
+            stage.mend(a, b);
+        }
+    })
 }

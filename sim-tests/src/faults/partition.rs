@@ -21,15 +21,12 @@ fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
         stage.cut(a, b);
         stage.cut(b, a);
     }
-    Ongoing::new(
-        format!("nodes {one:?} and {other:?} are cut off from each other"),
-        move |stage| {
-            for (a, b) in pairs(&one, &other) {
-                stage.mend(a, b);
-                stage.mend(b, a);
-            }
-        },
-    )
+    Ongoing::new(format!("nodes {one:?} and {other:?} are cut off from each other"), move |stage| {
+        for (a, b) in pairs(&one, &other) {
+            stage.mend(a, b);
+            stage.mend(b, a);
+        }
+    })
 }
 
 /// Each of one side with each of the other.

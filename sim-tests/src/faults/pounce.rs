@@ -45,16 +45,13 @@ fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
     let hunt = Rc::new(Hunt::default());
     let seen = prey(&stage.watch);
     look(stage, hunt.clone(), prey, seen, left);
-    Ongoing::new(
-        format!("the {left}. node that {what} from now on loses power"),
-        move |stage| {
-            hunt.over.set(true);
-            slow_disks(stage, Duration::ZERO);
-            if let Some(node) = hunt.struck.get() {
-                stage.start(node);
-            }
-        },
-    )
+    Ongoing::new(format!("the {left}. node that {what} from now on loses power"), move |stage| {
+        hunt.over.set(true);
+        slow_disks(stage, Duration::ZERO);
+        if let Some(node) = hunt.struck.get() {
+            stage.start(node);
+        }
+    })
 }
 
 fn look(stage: &mut Stage, hunt: Rc<Hunt>, prey: Prey, seen: Last, left: u64) {
@@ -67,9 +64,7 @@ fn look(stage: &mut Stage, hunt: Rc<Hunt>, prey: Prey, seen: Last, left: u64) {
         Some(node) if left == 0 => {
             hunt.struck.set(Some(node.0));
             stage.power_loss(node.0);
-            stage
-                .timeline
-                .add(stage.now(), "world", format!("node {node} loses power"));
+            stage.timeline.add(stage.now(), "world", format!("node {node} loses power"));
         }
         _ => stage.after(LOOK, move |stage| look(stage, hunt, prey, now, left)),
     }

@@ -20,7 +20,5 @@ fn begin(stage: &mut Stage, rng: Rng) -> Ongoing {
     let node = stage.cluster.victim;
     stage.kill(node);
     stage.harm_victim(Harm::Rot(rng));
-    Ongoing::new(format!("node {node} is killed, and its log rots"), move |stage| {
-        stage.start(node)
-    })
+    Ongoing::new(format!("node {node} is killed, and its log rots"), move |stage| stage.start(node))
 }

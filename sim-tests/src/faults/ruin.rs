@@ -24,10 +24,7 @@ fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
         stage.kill(*node);
         stage.harm(*node, Harm::Wipe);
     }
-    Ongoing::new(
-        format!("nodes {lost:?} are killed and lose their disks"),
-        move |stage| {
-            lost.iter().for_each(|node| stage.start(*node));
-        },
-    )
+    Ongoing::new(format!("nodes {lost:?} are killed and lose their disks"), move |stage| {
+        lost.iter().for_each(|node| stage.start(*node));
+    })
 }

@@ -49,10 +49,7 @@ impl Before {
 }
 
 fn begin(stage: &mut Stage, mut rng: Rng) -> Ongoing {
-    let Before {
-        nodes: old,
-        level: before,
-    } = Before::draw(stage.cluster.nodes, &rng);
+    let Before { nodes: old, level: before } = Before::draw(stage.cluster.nodes, &rng);
     let pause = Duration::from_millis(rng.range(500..3_000));
     let mut turns: Vec<(u64, Level)> = old.iter().map(|node| (*node, Level::LATEST)).collect();
     if turns.len() > 1 && rng.percent(BACK_PERCENT) {

@@ -20,8 +20,7 @@ fn begin(stage: &mut Stage, _: Rng) -> Ongoing {
     let node = stage.cluster.victim;
     stage.kill(node);
     stage.harm_victim(Harm::Wipe);
-    Ongoing::new(
-        format!("node {node} is killed and loses its disk"),
-        move |stage| stage.start(node),
-    )
+    Ongoing::new(format!("node {node} is killed and loses its disk"), move |stage| {
+        stage.start(node)
+    })
 }

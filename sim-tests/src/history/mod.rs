@@ -77,19 +77,10 @@ pub struct Call {
 
 impl std::fmt::Display for Call {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let Call {
-            number,
-            client,
-            resource: Resource { label, .. },
-            operation,
-            attempts,
-            ..
-        } = self;
+        let Call { number, client, resource: Resource { label, .. }, operation, attempts, .. } =
+            self;
         let (began, ended) = (self.began.as_secs_f64(), self.ended.as_secs_f64());
-        write!(
-            f,
-            "#{number} {began:.3}..{ended:.3} s {client} {operation} {label}"
-        )?;
+        write!(f, "#{number} {began:.3}..{ended:.3} s {client} {operation} {label}")?;
         if *attempts > 1 {
             write!(f, " ({attempts} attempts)")?;
         }
@@ -124,11 +115,7 @@ pub struct Recorder {
 impl Recorder {
     /// Nothing was seen yet.
     pub fn new(timeline: Timeline) -> Arc<Recorder> {
-        Arc::new(Recorder {
-            history: Mutex::default(),
-            timeline,
-            under_way: UnderWay::default(),
-        })
+        Arc::new(Recorder { history: Mutex::default(), timeline, under_way: UnderWay::default() })
     }
 
     /// A call has ended.
@@ -141,10 +128,7 @@ impl Recorder {
 
     /// The run has ended, and cut off what was under way.
     pub fn end(&self, at: Duration) {
-        self.under_way
-            .cut_off(at)
-            .into_iter()
-            .for_each(|call| self.record(call));
+        self.under_way.cut_off(at).into_iter().for_each(|call| self.record(call));
     }
 
     /// What was seen so far.

@@ -22,13 +22,7 @@ pub struct Line {
 
 impl std::fmt::Display for Line {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(
-            f,
-            "{:>9.3} s  {:<6} {}",
-            self.at.as_secs_f64(),
-            self.who,
-            self.what
-        )
+        write!(f, "{:>9.3} s  {:<6} {}", self.at.as_secs_f64(), self.who, self.what)
     }
 }
 
@@ -39,12 +33,7 @@ pub struct Timeline(Arc<Mutex<Vec<Line>>>);
 impl Timeline {
     /// Adds a line.
     pub fn add(&self, at: Duration, who: &str, what: impl Into<String>) {
-        self.push(Line {
-            at,
-            who: who.to_owned(),
-            what: what.into(),
-            call: None,
-        });
+        self.push(Line { at, who: who.to_owned(), what: what.into(), call: None });
     }
 
     /// Adds a call that has ended.

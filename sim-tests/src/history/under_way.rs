@@ -40,13 +40,8 @@ impl UnderWay {
         let mut state = self.0.lock();
         state.next += 1;
         let number = state.next;
-        let begun = Begun {
-            client: client.to_owned(),
-            resource,
-            operation,
-            input: input.clone(),
-            at,
-        };
+        let begun =
+            Begun { client: client.to_owned(), resource, operation, input: input.clone(), at };
         state.calls.insert(number, begun);
         number
     }
@@ -73,13 +68,7 @@ impl UnderWay {
         for (client, what) in &state.workloads {
             lines += &format!("\n    {client}: {what}");
             for call in state.calls.values().filter(|call| call.client == *client) {
-                let Begun {
-                    resource: Resource { label, .. },
-                    operation,
-                    input,
-                    at,
-                    ..
-                } = call;
+                let Begun { resource: Resource { label, .. }, operation, input, at, .. } = call;
                 let since = at.as_secs_f64();
                 lines += &format!("\n        since {since:.3} s: {operation} {label} {input}");
             }

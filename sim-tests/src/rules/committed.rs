@@ -74,21 +74,14 @@ mod tests {
     use super::*;
 
     fn mark(index: u64, term: u64, checksum: u32) -> EntryMark {
-        EntryMark {
-            index: LogIndex(index),
-            term,
-            checksum,
-        }
+        EntryMark { index: LogIndex(index), term, checksum }
     }
 
     #[test]
     fn another_entry_at_an_applied_index_is_noticed() {
         let mut property = Committed::default();
         let mut applies = |node, entry| {
-            let step = Step::Applied {
-                entry,
-                digest: None,
-            };
+            let step = Step::Applied { entry, digest: None };
             property.see(NodeId(node), GroupId(1), &step).is_ok()
         };
         assert!(applies(1, mark(5, 1, 9)) && applies(2, mark(5, 1, 9)));
@@ -98,10 +91,7 @@ mod tests {
     #[test]
     fn a_leader_without_an_applied_entry_is_noticed() {
         let mut property = Committed::default();
-        let applied = Step::Applied {
-            entry: mark(5, 1, 9),
-            digest: None,
-        };
+        let applied = Step::Applied { entry: mark(5, 1, 9), digest: None };
         property.see(NodeId(1), GroupId(1), &applied).unwrap();
         let appended = |index, term| Step::Appended(vec![mark(index, term, 1)]);
         assert!(property.see(NodeId(2), GroupId(1), &appended(6, 2)).is_ok());

@@ -50,9 +50,7 @@ impl Property for EqualStates {
                     ));
                 }
                 let digest = digest.filter(|_| epoch::of_term(entry.term) == self.epoch(group));
-                digest.map_or(Ok(()), |digest| {
-                    self.compare(node, group, entry.index.0 + 1, digest)
-                })
+                digest.map_or(Ok(()), |digest| self.compare(node, group, entry.index.0 + 1, digest))
             }
             _ => Ok(()),
         }
@@ -89,15 +87,8 @@ mod tests {
     use super::*;
 
     fn applied(index: u64, digest: u64) -> Step {
-        let entry = EntryMark {
-            index: LogIndex(index),
-            term: 1,
-            checksum: 0,
-        };
-        Step::Applied {
-            entry,
-            digest: Some(digest),
-        }
+        let entry = EntryMark { index: LogIndex(index), term: 1, checksum: 0 };
+        Step::Applied { entry, digest: Some(digest) }
     }
 
     fn opened(applied: u64) -> Step {
@@ -113,13 +104,7 @@ mod tests {
             assert!(see(node, opened(7)));
         }
         assert!(see(1, applied(7, 5)) && !see(2, applied(7, 6)));
-        assert!(!see(
-            3,
-            Step::Installed {
-                applied: 8,
-                digest: 6
-            }
-        ));
+        assert!(!see(3, Step::Installed { applied: 8, digest: 6 }));
     }
 
     #[test]

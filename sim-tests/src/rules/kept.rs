@@ -64,22 +64,14 @@ mod tests {
         let durable = [Step::Durable(LogIndex(8))];
         assert!(opens(&durable, 0, 9, 0));
         assert!(!opens(&durable, 0, 8, 0));
-        let voted = [Step::Voted {
-            term: 3,
-            candidate: NodeId(2),
-            leads: false,
-        }];
+        let voted = [Step::Voted { term: 3, candidate: NodeId(2), leads: false }];
         assert!(opens(&voted, 0, 0, 3));
         assert!(!opens(&voted, 0, 0, 2));
     }
 
     #[test]
     fn what_was_found_stays() {
-        let found = probe::RecoveredState {
-            applied: 0,
-            end: 9,
-            term: 3,
-        };
+        let found = probe::RecoveredState { applied: 0, end: 9, term: 3 };
         assert!(opens(&[Step::Opened(found)], 0, 9, 3));
         assert!(!opens(&[Step::Opened(found)], 0, 8, 3));
         assert!(!opens(&[Step::Opened(found)], 0, 9, 2));

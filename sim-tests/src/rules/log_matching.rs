@@ -24,9 +24,9 @@ pub(super) struct LogMatching {
 impl Property for LogMatching {
     fn see(&mut self, node: NodeId, group: GroupId, step: &Step) -> Result<(), String> {
         match step {
-            Step::Appended(entries) => entries
-                .iter()
-                .try_for_each(|entry| self.append(node, group, *entry)),
+            Step::Appended(entries) => {
+                entries.iter().try_for_each(|entry| self.append(node, group, *entry))
+            }
             // What the log ends with then, nobody says.
             Step::Truncated(_) | Step::Opened(_) | Step::Left | Step::Installed { .. } => {
                 self.ends.remove(&(node, group));
@@ -42,9 +42,8 @@ impl Property for LogMatching {
 impl LogMatching {
     fn append(&mut self, node: NodeId, group: GroupId, entry: EntryMark) -> Result<(), String> {
         let before = self.ends.insert((node, group), entry);
-        let before = before
-            .filter(|before| before.index.0 + 1 == entry.index.0)
-            .map(|before| before.term);
+        let before =
+            before.filter(|before| before.index.0 + 1 == entry.index.0).map(|before| before.term);
         let at = format!("entry {} of term {} of {group}", entry.index, entry.term);
         if before.is_some_and(|before| before > entry.term) {
             return Err(format!("on node {node}, {at} follows one of a later term"));
@@ -81,9 +80,7 @@ mod tests {
             term: *term,
             checksum: *checksum,
         });
-        property
-            .see(NodeId(node), GroupId(1), &Step::Appended(marks.collect()))
-            .is_ok()
+        property.see(NodeId(node), GroupId(1), &Step::Appended(marks.collect())).is_ok()
     }
 
     #[test]
@@ -92,10 +89,7 @@ mod tests {
         assert!(appends(&mut property, 1, &[(1, 1, 10), (2, 1, 20), (3, 3, 30)]));
         assert!(appends(&mut property, 2, &[(1, 1, 10), (2, 2, 99)]));
         assert!(!appends(&mut property, 3, &[(1, 1, 11)]), "another content");
-        assert!(
-            !appends(&mut property, 2, &[(3, 3, 30)]),
-            "another entry before it"
-        );
+        assert!(!appends(&mut property, 2, &[(3, 3, 30)]), "another entry before it");
         assert!(!appends(&mut property, 1, &[(4, 2, 40)]), "terms never fall");
     }
 }

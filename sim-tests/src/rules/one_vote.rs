@@ -13,11 +13,7 @@ pub(super) struct OneVote(BTreeMap<(NodeId, GroupId), (u64, NodeId)>);
 impl Property for OneVote {
     fn see(&mut self, node: NodeId, group: GroupId, step: &Step) -> Result<(), String> {
         let (term, candidate, leads) = match step {
-            Step::Voted {
-                term,
-                candidate,
-                leads,
-            } => (term, candidate, leads),
+            Step::Voted { term, candidate, leads } => (term, candidate, leads),
             // Whoever wins after that has a majority without this node's earlier votes
             // (raft/src/group/members.rs).
             Step::Left => {
@@ -51,11 +47,7 @@ mod tests {
     fn a_second_vote_and_a_step_back_are_noticed() {
         let mut property = OneVote::default();
         let mut votes = |term, candidate, leads| {
-            let step = Step::Voted {
-                term,
-                candidate: NodeId(candidate),
-                leads,
-            };
+            let step = Step::Voted { term, candidate: NodeId(candidate), leads };
             property.see(NodeId(3), GroupId(1), &step).is_ok()
         };
         assert!(votes(1, 1, false) && votes(1, 2, true) && votes(2, 2, false));

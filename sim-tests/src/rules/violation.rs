@@ -26,13 +26,7 @@ pub struct Violation {
 impl Violation {
     /// A rule of replicas' steps.
     pub fn of_steps(rule: &str, what: String, at: Duration) -> Violation {
-        Violation {
-            rule: rule.to_owned(),
-            resource: None,
-            what,
-            calls: Vec::new(),
-            at,
-        }
+        Violation { rule: rule.to_owned(), resource: None, what, calls: Vec::new(), at }
     }
 }
 

@@ -70,12 +70,7 @@ impl Simulated {
     async fn call(&self, manner: Manner, request: Request<'_>) -> Outcome {
         let invocation = format!("{:016x}{:016x}", self.draw(), self.draw());
         let written = Written::new(&request, invocation).listening(manner.listens);
-        let Request {
-            service,
-            label,
-            operation,
-            input,
-        } = request;
+        let Request { service, label, operation, input } = request;
         let wait = input["WaitTimeSeconds"].as_u64().unwrap_or(0);
         let limit = manner.limit + manner.listens + Duration::from_secs(wait);
         let began = now();
@@ -88,9 +83,7 @@ impl Simulated {
             let node = manner.node.map_or_else(any, names::node);
             let reply = async {
                 let stream = TcpStream::connect((&*node, API_PORT)).await?;
-                written
-                    .send(stream, &format!("{node}:{API_PORT}"), attempts)
-                    .await
+                written.send(stream, &format!("{node}:{API_PORT}"), attempts).await
             };
             let attempt = async {
                 let reply = reply.await;

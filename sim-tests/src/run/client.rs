@@ -23,11 +23,7 @@ impl Host {
         scenario: Arc<Scenario>,
         recorder: Arc<Recorder>,
     ) -> Host {
-        Host {
-            this,
-            scenario,
-            recorder,
-        }
+        Host { this, scenario, recorder }
     }
 
     /// The host's software.

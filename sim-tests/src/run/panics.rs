@@ -45,14 +45,10 @@ pub fn first() -> Option<(String, String)> {
 /// The message of a panic.
 pub(crate) fn text_of(panic: &(dyn Any + Send)) -> String {
     let text = panic.downcast_ref::<String>().map(String::as_str);
-    text.or_else(|| panic.downcast_ref::<&str>().copied())
-        .unwrap_or("without a message")
-        .to_owned()
+    text.or_else(|| panic.downcast_ref::<&str>().copied()).unwrap_or("without a message").to_owned()
 }
 
 fn place_of(info: &PanicHookInfo<'_>) -> String {
-    info.location().map_or_else(
-        || "nowhere".to_owned(),
-        |place| format!("{}:{}", place.file(), place.line()),
-    )
+    info.location()
+        .map_or_else(|| "nowhere".to_owned(), |place| format!("{}:{}", place.file(), place.line()))
 }

@@ -35,26 +35,14 @@ pub(super) fn play(stage: &mut Stage, scenario: &Scenario, progress: &Progress) 
 }
 
 fn begin(stage: &mut Stage, occurrence: Occurrence) {
-    let Occurrence {
-        number,
-        fault,
-        until,
-        rng,
-        ..
-    } = occurrence;
+    let Occurrence { number, fault, until, rng, .. } = occurrence;
     let ongoing = (FAULTS[fault].begin)(stage, rng);
     let name = FAULTS[fault].name;
-    stage.timeline.add(
-        stage.now(),
-        "world",
-        format!("fault {number} ({name}): {}", ongoing.what),
-    );
+    stage.timeline.add(stage.now(), "world", format!("fault {number} ({name}): {}", ongoing.what));
     let left = until.saturating_sub(stage.now());
     stage.after(left, move |stage| {
         (ongoing.end)(stage);
-        stage
-            .timeline
-            .add(stage.now(), "world", format!("fault {number} ({name}) is over"));
+        stage.timeline.add(stage.now(), "world", format!("fault {number} ({name}) is over"));
     });
 }
 

@@ -25,10 +25,7 @@ pub(super) fn body(wire: Wire, operation: &str, input: &Value) -> Bytes {
     let Wire::Form { version, maps } = wire else {
         return input.to_string().into();
     };
-    let mut form = Form {
-        maps,
-        text: format!("Action={operation}&Version={version}"),
-    };
+    let mut form = Form { maps, text: format!("Action={operation}&Version={version}") };
     form.put_members("", input);
     form.text.into()
 }
@@ -135,10 +132,7 @@ mod tests {
 
     const FORM: Wire = Wire::Form {
         version: "v",
-        maps: &[
-            ("Attributes", "key", "value"),
-            ("MessageAttributes", "Name", "Value"),
-        ],
+        maps: &[("Attributes", "key", "value"), ("MessageAttributes", "Name", "Value")],
     };
 
     #[test]

@@ -51,9 +51,7 @@ pub fn play(scenario: Scenario) -> Outcome {
 
 /// The CPU time that this process has used.
 fn cpu_time() -> Duration {
-    clock_gettime(ClockId::ProcessCPUTime)
-        .try_into()
-        .unwrap_or_default()
+    clock_gettime(ClockId::ProcessCPUTime).try_into().unwrap_or_default()
 }
 
 /// Plays the case that standard input holds, and writes the report to standard output.

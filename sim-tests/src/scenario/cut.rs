@@ -25,8 +25,7 @@ impl Scenario {
     #[must_use]
     pub fn cut(mut self, cut: &Cut) -> Scenario {
         if let Some(only) = &cut.only {
-            self.schedule
-                .retain(|occurrence| only.contains(&occurrence.number));
+            self.schedule.retain(|occurrence| only.contains(&occurrence.number));
         }
         if let Some(clients) = &cut.clients {
             self.clients.retain(|client| clients.contains(&client.number));
@@ -70,11 +69,7 @@ mod tests {
     fn what_is_left_is_as_it_was() {
         let whole = Scenario::draw(1);
         assert!(whole.schedule.len() > 2 && whole.clients.len() > 2);
-        let cut = Cut {
-            only: Some(vec![0, 2]),
-            clients: Some(vec![1, 2]),
-            load_s: None,
-        };
+        let cut = Cut { only: Some(vec![0, 2]), clients: Some(vec![1, 2]), load_s: None };
         let left = whole.clone().cut(&cut);
         let numbers: Vec<usize> = left.schedule.iter().map(|o| o.number).collect();
         assert_eq!(numbers, [0, 2]);
@@ -86,21 +81,14 @@ mod tests {
 
     #[test]
     fn a_shorter_load_ends_faults_with_it() {
-        let cut = Cut {
-            load_s: Some(5),
-            ..Cut::default()
-        };
+        let cut = Cut { load_s: Some(5), ..Cut::default() };
         let left = Scenario::draw(1).cut(&cut);
         assert!(left.schedule.iter().all(|o| o.until <= left.load_end));
     }
 
     #[test]
     fn flags() {
-        let cut = Cut {
-            only: Some(vec![]),
-            clients: Some(vec![0, 3]),
-            load_s: Some(7),
-        };
+        let cut = Cut { only: Some(vec![]), clients: Some(vec![0, 3]), load_s: Some(7) };
         assert_eq!(cut.to_string(), " --only --clients 0,3 --load 7");
     }
 }

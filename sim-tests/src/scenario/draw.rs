@@ -43,10 +43,7 @@ impl Scenario {
             })
             .collect();
         if root.child("operator").percent(OPERATORS_PERCENT) {
-            clients.push(Client {
-                number: clients.len(),
-                workload: WORKLOADS.len() - 1,
-            });
+            clients.push(Client { number: clients.len(), workload: WORKLOADS.len() - 1 });
         }
         let mut network = root.child("turmoil");
         // Its first draw is the network's own seed.

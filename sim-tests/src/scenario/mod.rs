@@ -150,13 +150,7 @@ impl Scenario {
         let place = FAULTS.iter().position(|known| known.name == fault);
         let fault = place.unwrap_or_else(|| panic!("no such fault: {fault}"));
         let until = at + lasts;
-        self.schedule = vec![Occurrence {
-            number: 0,
-            fault,
-            at,
-            until,
-            rng,
-        }];
+        self.schedule = vec![Occurrence { number: 0, fault, at, until, rng }];
         self.load_end = until + Duration::from_secs(2);
         self
     }
@@ -168,9 +162,7 @@ impl Scenario {
     pub fn with_workload(mut self, name: &str) -> Scenario {
         let workload = WORKLOADS.iter().position(|workload| workload.name == name);
         let workload = workload.expect("the workload is in the table");
-        self.clients
-            .iter_mut()
-            .for_each(|client| client.workload = workload);
+        self.clients.iter_mut().for_each(|client| client.workload = workload);
         if name == YEAR.name {
             self.fit_to_year();
         }

@@ -16,10 +16,7 @@ use crate::world::{Bucket, MemoryStore};
 impl Scenario {
     /// What the cluster is.
     pub(crate) fn cluster(&self) -> Cluster {
-        let is_tiered = self
-            .clients
-            .iter()
-            .any(|c| WORKLOADS[c.workload].name == YEAR.name);
+        let is_tiered = self.clients.iter().any(|c| WORKLOADS[c.workload].name == YEAR.name);
         Cluster {
             bucket: is_tiered.then(|| Arc::new(Bucket::new(self.seed))),
             seed: self.seed,
@@ -33,10 +30,7 @@ impl Scenario {
             partitions_max: self.partitions_max,
             fifo_partitions: self.fifo_partitions,
             park_after: self.park_after,
-            service_metrics: self
-                .clients
-                .iter()
-                .any(|c| WORKLOADS[c.workload].name == "alarms"),
+            service_metrics: self.clients.iter().any(|c| WORKLOADS[c.workload].name == "alarms"),
             encryption: self.encryption,
         }
     }
@@ -76,14 +70,9 @@ impl Scenario {
     /// The client's idempotent producer needs level 15 from the start.
     pub(super) fn fit_to_year(&mut self) {
         self.clients.truncate(1);
-        let mut faults = self
-            .schedule
-            .iter()
-            .map(|occurrence| FAULTS[occurrence.fault].name);
+        let mut faults = self.schedule.iter().map(|occurrence| FAULTS[occurrence.fault].name);
         let may_upgrade = !faults.any(|name| ["wipe", "rot", "lost_checkpoint"].contains(&name))
-            && self
-                .before_upgrade()
-                .is_some_and(|before| before.level >= Level::FIFTEEN);
+            && self.before_upgrade().is_some_and(|before| before.level >= Level::FIFTEEN);
         self.schedule.retain(|occurrence| {
             let name = FAULTS[occurrence.fault].name;
             name != RUIN.name && (name != UPGRADE.name || may_upgrade)
@@ -106,10 +95,7 @@ impl Scenario {
 
     /// The most that two clocks, or one clock at two times, may differ by.
     pub fn clock_slack(&self) -> Duration {
-        let faults = self
-            .schedule
-            .iter()
-            .map(|occurrence| FAULTS[occurrence.fault].clock_slack);
+        let faults = self.schedule.iter().map(|occurrence| FAULTS[occurrence.fault].clock_slack);
         faults.max().unwrap_or_default()
     }
 }

@@ -70,11 +70,7 @@ fn start(
     done: Sender<(usize, Vec<u8>)>,
 ) -> anyhow::Result<Running> {
     let seed = scenario.seed;
-    let case = Case {
-        found: String::new(),
-        rule: String::new(),
-        scenario,
-    };
+    let case = Case { found: String::new(), rule: String::new(), scenario };
     let mut command = Command::new(std::env::current_exe()?);
     command.arg(WORKER).stdin(Stdio::piped()).stdout(Stdio::piped());
     let mut child = command.spawn()?;
@@ -88,11 +84,7 @@ fn start(
         let _ = from.read_to_end(&mut text);
         let _ = done.send((ticket, text));
     });
-    Ok(Running {
-        ticket,
-        seed,
-        child,
-    })
+    Ok(Running { ticket, seed, child })
 }
 
 fn broken(seed: u64, how: &str) -> Report {

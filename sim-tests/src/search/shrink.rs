@@ -37,16 +37,11 @@ impl Shrinking<'_> {
             let before = cut.clone();
             let left = self.scenario.clone().cut(&cut);
             let faults: Vec<usize> = left.schedule.iter().map(|fault| fault.number).collect();
-            let with = |cut: &Cut, only: Vec<usize>| Cut {
-                only: Some(only),
-                ..cut.clone()
-            };
+            let with = |cut: &Cut, only: Vec<usize>| Cut { only: Some(only), ..cut.clone() };
             self.reduce(&mut cut, faults, 0, with, say)?;
             let clients: Vec<usize> = left.clients.iter().map(|client| client.number).collect();
-            let with = |cut: &Cut, clients: Vec<usize>| Cut {
-                clients: Some(clients),
-                ..cut.clone()
-            };
+            let with =
+                |cut: &Cut, clients: Vec<usize>| Cut { clients: Some(clients), ..cut.clone() };
             self.reduce(&mut cut, clients, 1, with, say)?;
             let left = self.scenario.clone().cut(&cut);
             self.shorten(&mut cut, (left.load_end - left.begin).as_secs(), say)?;
@@ -66,10 +61,7 @@ impl Shrinking<'_> {
             let candidates: Vec<Cut> = candidates
                 .into_iter()
                 .filter(|s| *s > 0)
-                .map(|s| Cut {
-                    load_s: Some(s),
-                    ..cut.clone()
-                })
+                .map(|s| Cut { load_s: Some(s), ..cut.clone() })
                 .filter(|candidate| candidate != cut)
                 .collect();
             match self.first_failing(candidates, say)? {
@@ -126,16 +118,10 @@ impl Shrinking<'_> {
         let mut first = None;
         let scenarios = candidates.iter().map(|cut| self.scenario.clone().cut(cut));
         pool::play(scenarios, self.jobs, |place, report| {
-            let fails = report
-                .violations
-                .iter()
-                .any(|violation| violation.rule == self.rule);
+            let fails = report.violations.iter().any(|violation| violation.rule == self.rule);
             results.insert(place, fails);
             let in_order = (0..).map_while(|place| Some((place, *results.get(&place)?)));
-            first = in_order
-                .filter(|(_, fails)| *fails)
-                .map(|(place, _)| place)
-                .next();
+            first = in_order.filter(|(_, fails)| *fails).map(|(place, _)| place).next();
             match first {
                 Some(_) => ControlFlow::Break(()),
                 None => ControlFlow::Continue(()),

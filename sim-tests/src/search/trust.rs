@@ -58,16 +58,10 @@ fn workload(bug: Bug) -> Option<&'static str> {
 /// own.
 pub fn play(bug: Option<Bug>, is_planted: bool, seed: u64) -> Outcome {
     let played = thread::spawn(move || {
-        let cut = Cut {
-            load_s: Some(LOAD_S),
-            ..Cut::default()
-        };
+        let cut = Cut { load_s: Some(LOAD_S), ..Cut::default() };
         plant(bug.filter(|_| is_planted));
         // Encryption changes the sizes of records, and with them the seed that finds a bug.
-        let scenario = Scenario {
-            encryption: false,
-            ..Scenario::draw(seed)
-        };
+        let scenario = Scenario { encryption: false, ..Scenario::draw(seed) };
         let mut scenario = match bug.and_then(workload) {
             Some(workload) => scenario.with_workload(workload),
             None => scenario,

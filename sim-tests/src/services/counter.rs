@@ -13,10 +13,7 @@ use crate::rules::Violation;
 /// The service.
 pub(super) const COUNTER: Service = Service {
     name: "counter",
-    wire: Wire::Json {
-        version: "1.0",
-        target: "TestCounters",
-    },
+    wire: Wire::Json { version: "1.0", target: "TestCounters" },
     workloads: &[&COUNTING],
     judge,
     tell: |_, _, _| Lines::new(),

@@ -16,10 +16,7 @@ use crate::rules::Violation;
 /// The service.
 pub(super) const IAM: Service = Service {
     name: "iam",
-    wire: Wire::Form {
-        version: "2010-05-08",
-        maps: &[],
-    },
+    wire: Wire::Form { version: "2010-05-08", maps: &[] },
     workloads: &[&ACCESS_KEYS],
     judge,
     tell: |_, _, _| Lines::new(),
@@ -41,18 +38,10 @@ async fn race(mut context: Context) -> anyhow::Result<()> {
     while context.loading() {
         round += 1;
         let user = format!("{}-{round}", context.name);
-        let manner = Manner {
-            lost: usize::from(round % 8 == 2),
-            ..Manner::PATIENT
-        };
+        let manner = Manner { lost: usize::from(round % 8 == 2), ..Manner::PATIENT };
         let call = |operation| {
             let input = json!({"UserName": user});
-            let request = Request {
-                service: &IAM,
-                label: &user,
-                operation,
-                input,
-            };
+            let request = Request { service: &IAM, label: &user, operation, input };
             context.client.call_so(manner, request)
         };
         if call("CreateUser").await.done().is_some() {
@@ -84,10 +73,7 @@ fn judge(history: &History, _: &Allowance) -> Vec<Violation> {
 /// What is wrong with the calls for one user.
 fn fault(calls: &[&Call]) -> Option<&'static str> {
     let of = |operation: &'static str| {
-        calls
-            .iter()
-            .filter(move |call| call.operation == operation)
-            .map(|call| &call.outcome)
+        calls.iter().filter(move |call| call.operation == operation).map(|call| &call.outcome)
     };
     let id = |key: &Value| key["AccessKeyId"].to_string();
     let created = of(CREATE_KEY).filter_map(Outcome::done);
@@ -126,25 +112,14 @@ mod tests {
             input: Value::Null,
             outcome,
         };
-        let key = |id| {
-            call(
-                CREATE_KEY,
-                Outcome::Done(json!({"AccessKey": {"AccessKeyId": id}})),
-            )
-        };
+        let key = |id| call(CREATE_KEY, Outcome::Done(json!({"AccessKey": {"AccessKeyId": id}})));
         let [a, b, c] = ["a", "b", "c"].map(key);
         let only_a = json!({"AccessKeyMetadata": [{"AccessKeyId": "a"}]});
         let only_a = call("ListAccessKeys", Outcome::Done(only_a));
         let deleted = call("DeleteUser", Outcome::Done(Value::Null));
         let exists = call("CreateUser", Outcome::Rejected(Value::Null));
         assert_eq!(fault(&[&a, &only_a]), None);
-        for wrong in [
-            &[&a, &b, &c][..],
-            &[&a, &deleted],
-            &[&b, &only_a],
-            &[&only_a],
-            &[&exists],
-        ] {
+        for wrong in [&[&a, &b, &c][..], &[&a, &deleted], &[&b, &only_a], &[&only_a], &[&exists]] {
             assert!(fault(wrong).is_some());
         }
     }

@@ -58,10 +58,7 @@ pub struct Service {
 impl Service {
     /// Its resource with this label.
     pub fn resource(&self, label: &str) -> Resource {
-        Resource {
-            service: self.name.to_owned(),
-            label: label.to_owned(),
-        }
+        Resource { service: self.name.to_owned(), label: label.to_owned() }
     }
 }
 
@@ -99,10 +96,7 @@ const VIOLATIONS_MAX: usize = 20;
 /// Every violation of any service's rules, wherever the history is from.
 pub fn judge(history: &History, allowance: &Allowance) -> Vec<Violation> {
     let services = SERVICES.iter();
-    services
-        .flat_map(|service| (service.judge)(history, allowance))
-        .take(VIOLATIONS_MAX)
-        .collect()
+    services.flat_map(|service| (service.judge)(history, allowance)).take(VIOLATIONS_MAX).collect()
 }
 
 /// What the service of a violation says about it.
@@ -127,10 +121,7 @@ mod tests {
 
     /// A rejection without a reason, of a service that calls something `x`.
     fn rejected(service: &str) -> History {
-        let resource = Resource {
-            service: service.to_owned(),
-            label: "x".to_owned(),
-        };
+        let resource = Resource { service: service.to_owned(), label: "x".to_owned() };
         History(vec![Call {
             number: 0,
             client: "c0".to_owned(),
@@ -147,10 +138,7 @@ mod tests {
     #[test]
     fn rules_look_at_calls_of_their_service() {
         let found = judge(&rejected("sqs"), &Allowance::default());
-        assert_eq!(
-            found[0].to_string(),
-            "rejected: sqs/x: rejected with AccessDenied"
-        );
+        assert_eq!(found[0].to_string(), "rejected: sqs/x: rejected with AccessDenied");
         assert_eq!(judge(&rejected("another"), &Allowance::default()), []);
     }
 
@@ -160,10 +148,8 @@ mod tests {
         let around = Duration::ZERO..=Duration::ZERO;
         let mut violation = judge(&history, &Allowance::default()).remove(0);
         assert_eq!(tell(&history, &violation, &around).len(), 1);
-        violation.resource = Some(Resource {
-            service: "another".to_owned(),
-            label: "x".to_owned(),
-        });
+        violation.resource =
+            Some(Resource { service: "another".to_owned(), label: "x".to_owned() });
         assert!(tell(&history, &violation, &around).is_empty());
     }
 }

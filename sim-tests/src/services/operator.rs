@@ -76,10 +76,7 @@ async fn is_empty(context: &mut Context, node: u64) -> bool {
     let Some(status) = status(asked).await else {
         return false;
     };
-    status
-        .nodes
-        .iter()
-        .any(|line| line.id == node && line.placed == 0)
+    status.nodes.iter().any(|line| line.id == node && line.placed == 0)
 }
 
 /// Has another node lead some group.
@@ -93,10 +90,7 @@ async fn transfer(context: &mut Context, asked: u64) {
         return;
     }
     let node = *context.rng.pick(&group.replicas);
-    let request = pb::TransferRequest {
-        group: group.id,
-        node,
-    };
+    let request = pb::TransferRequest { group: group.id, node };
     if let Some(mut admin) = admin(asked).await {
         // It may have moved meanwhile.
         let _ = tokio::time::timeout(CALL_MAX, admin.transfer(request)).await;

@@ -47,9 +47,7 @@ pub(super) fn text(body: &str) -> String {
     let envelope = || serde_json::from_str::<Value>(body).ok();
     let envelope = body.starts_with('{').then(envelope).flatten();
     let envelope = envelope.filter(|envelope| envelope["Type"] == "Notification");
-    let text = envelope
-        .as_ref()
-        .and_then(|envelope| envelope["Message"].as_str());
+    let text = envelope.as_ref().and_then(|envelope| envelope["Message"].as_str());
     text.unwrap_or(body).to_owned()
 }
 

@@ -20,20 +20,14 @@ use crate::now::now;
 /// The service. Its workload checks the rule itself.
 pub(super) const ADMIN: Service = Service {
     name: "admin",
-    wire: Wire::Json {
-        version: "1.0",
-        target: "Millrace",
-    },
+    wire: Wire::Json { version: "1.0", target: "Millrace" },
     workloads: &[&REDRIVES],
     judge: |_, _| Vec::new(),
     tell: |_, _, _| Lines::new(),
 };
 
 /// These calls are not recorded as SQS's, whose rules expect consumers.
-const QUEUES: Service = Service {
-    wire: SQS.wire,
-    ..ADMIN
-};
+const QUEUES: Service = Service { wire: SQS.wire, ..ADMIN };
 
 const REDRIVES: Workload = Workload {
     name: "redrives",
@@ -118,10 +112,7 @@ fn check(ledger: &Ledger, source: &[Value], destination: &[Value]) -> Result<()>
             }
             _ => false,
         };
-        ensure!(
-            is_right,
-            "{first}: the source has {stayed:?}, the destination {moved:?}"
-        );
+        ensure!(is_right, "{first}: the source has {stayed:?}, the destination {moved:?}");
     }
     Ok(())
 }
@@ -143,19 +134,9 @@ async fn race(context: &Context, input: &Value, lost: usize) -> Result<Vec<Optio
 
 /// Returns the receipts, and whether they are those of the first call.
 async fn redrive(context: &Context, input: &Value, lost: usize) -> Result<(Vec<Value>, bool)> {
-    let (manner, operation) = (
-        Manner {
-            lost,
-            ..Manner::PATIENT
-        },
-        "RedriveMessages",
-    );
-    let request = Request {
-        service: &ADMIN,
-        label: &context.name,
-        operation,
-        input: input.clone(),
-    };
+    let (manner, operation) = (Manner { lost, ..Manner::PATIENT }, "RedriveMessages");
+    let request =
+        Request { service: &ADMIN, label: &context.name, operation, input: input.clone() };
     let (mut reply, is_first) = match context.client.call_so(manner, request).await {
         Outcome::Done(reply) => (reply, true),
         Outcome::Rejected(error) => bail!("{operation}: {error}"),
@@ -212,10 +193,7 @@ async fn create_queue(context: &Context, role: &str, is_fifo: bool) -> Result<(S
 
 async fn await_level(context: &Context, arn: &str) {
     let input = json!({"Arn": arn, "Messages": [{"Handle": "0-0-0"}]});
-    while done(context, &ADMIN, "DeleteMessages", input.clone())
-        .await
-        .is_err()
-    {
+    while done(context, &ADMIN, "DeleteMessages", input.clone()).await.is_err() {
         sleep(Duration::from_millis(500)).await;
     }
 }

@@ -60,32 +60,20 @@ pub(crate) const LIVE_SEGMENTS: usize = 8;
 /// Where a node has its data.
 pub(super) const DATA: &str = "/data";
 /// So small that even a short backlog leaves memory, and its files come and go.
-const BLOBS: BlobOptions = BlobOptions {
-    bytes_min: 1_024,
-    chunk_span: 8,
-    file_bytes: 4_096,
-    front: 2,
-};
+const BLOBS: BlobOptions =
+    BlobOptions { bytes_min: 1_024, chunk_span: 8, file_bytes: 4_096, front: 2 };
 
 /// Clients find some damage first, and the scrubber the rest.
-const SCRUB: ScrubOptions = ScrubOptions {
-    bytes_per_second: 1 << 20,
-    pause: Duration::from_secs(10),
-};
+const SCRUB: ScrubOptions =
+    ScrubOptions { bytes_per_second: 1 << 20, pause: Duration::from_secs(10) };
 
 /// So small and slow that a state takes many chunks, which nodes and links fail between.
-const SNAPSHOTS: SnapshotOptions = SnapshotOptions {
-    bytes_per_second: 64 << 10,
-    chunk_bytes: 2 << 10,
-    part_bytes: 6 << 10,
-};
+const SNAPSHOTS: SnapshotOptions =
+    SnapshotOptions { bytes_per_second: 64 << 10, chunk_bytes: 2 << 10, part_bytes: 6 << 10 };
 
 /// Whatever a partition has to do is too much: queues grow as far as the scenario lets them.
-const SATURATION: Saturation = Saturation {
-    percent: 0,
-    span: Duration::from_secs(2),
-    rest: Duration::from_secs(4),
-};
+const SATURATION: Saturation =
+    Saturation { percent: 0, span: Duration::from_secs(2), rest: Duration::from_secs(4) };
 
 impl Cluster {
     /// The configuration of a node's services.
@@ -113,10 +101,7 @@ impl Cluster {
     /// The configuration of a node.
     pub(super) fn config(&self, id: u64) -> Config {
         Config {
-            access: AccessConfig {
-                mode: Mode::Off,
-                ..AccessConfig::default()
-            },
+            access: AccessConfig { mode: Mode::Off, ..AccessConfig::default() },
             node_id: NodeId(id),
             renumber: false,
             data_dir: DATA.into(),
@@ -125,9 +110,7 @@ impl Cluster {
             peer_listen: format!("0.0.0.0:{PEER_PORT}"),
             admin_listen: format!("0.0.0.0:{ADMIN_PORT}"),
             advertise: names::node(id),
-            seeds: (1..=self.nodes)
-                .map(|n| format!("{}:{PEER_PORT}", names::node(n)))
-                .collect(),
+            seeds: (1..=self.nodes).map(|n| format!("{}:{PEER_PORT}", names::node(n))).collect(),
             bootstrap_expect: Some(usize::try_from(self.nodes).unwrap_or(usize::MAX)),
             zone: String::new(),
             zone_from_kubernetes_node: None,
@@ -155,10 +138,7 @@ impl Cluster {
             scrub: SCRUB,
             checkpoint_bytes: self.checkpoint_bytes,
             marks: Marks::default(),
-            limits: Limits {
-                service_metrics: self.service_metrics,
-                ..Limits::default()
-            },
+            limits: Limits { service_metrics: self.service_metrics, ..Limits::default() },
             http: HttpOptions::default(),
             peer_security: PeerSecurity::default(),
         }

@@ -93,15 +93,12 @@ impl Host {
             tokio::spawn(self.clone().measure_payloads());
         }
         let life = self.lives.fetch_add(1, Ordering::Relaxed) + 1;
-        let seed = Rng::new(self.cluster.seed)
-            .child(&format!("{who} life {life}"))
-            .next();
+        let seed = Rng::new(self.cluster.seed).child(&format!("{who} life {life}")).next();
         let stop = CancellationToken::new();
         *self.stop.lock() = stop.clone();
         let mut env = world::env(seed, &self.dials, Some(self.watch.of(NodeId(self.id))));
         env.level = Level(self.level.load(Ordering::Relaxed));
-        self.timeline
-            .add_now(&who, format!("starts, life {life}, level {}", env.level));
+        self.timeline.add_now(&who, format!("starts, life {life}, level {}", env.level));
         let mut config = self.cluster.config(self.id);
         config.master_keys = self.cluster.encryption.then(|| self.master_keys(&env));
         match node::run(config, self.cluster.services(), env, stop).await {

@@ -137,8 +137,7 @@ impl Stage {
         if self.held_up.contains(&(a.min(b), a.max(b))) {
             return;
         }
-        self.sim
-            .set_link_max_message_latency(names::node(a), names::node(b), latency);
+        self.sim.set_link_max_message_latency(names::node(a), names::node(b), latency);
     }
 
     /// Messages between two nodes take just so long.
@@ -149,16 +148,14 @@ impl Stage {
 
     /// They take as long as any others again.
     pub(crate) fn hold_up_no_more(&mut self, a: u64, b: u64) {
-        self.sim
-            .set_link_latency(names::node(a), names::node(b), LATENCY_MIN);
+        self.sim.set_link_latency(names::node(a), names::node(b), LATENCY_MIN);
         self.held_up.remove(&(a.min(b), a.max(b)));
         self.delay(a, b, self.cluster.latency_max);
     }
 
     /// Breaks the connections between two nodes now and then: so many of a thousand messages do.
     pub fn lose(&mut self, a: u64, b: u64, permille: u64) {
-        self.sim
-            .set_link_fail_rate(names::node(a), names::node(b), permille as f64 / 1000.0);
+        self.sim.set_link_fail_rate(names::node(a), names::node(b), permille as f64 / 1000.0);
     }
 
     /// Does something some time from now.

@@ -25,17 +25,12 @@ pub(super) struct NodeWatch {
 
 impl Probe for NodeWatch {
     fn voted(&self, group: GroupId, term: u64, candidate: NodeId, leads: bool) {
-        let step = Step::Voted {
-            term,
-            candidate,
-            leads,
-        };
+        let step = Step::Voted { term, candidate, leads };
         self.watch.see(self.node, group, &step);
     }
 
     fn appended(&self, group: GroupId, entries: &[EntryMark]) {
-        self.watch
-            .see(self.node, group, &Step::Appended(entries.to_vec()));
+        self.watch.see(self.node, group, &Step::Appended(entries.to_vec()));
     }
 
     fn truncated(&self, group: GroupId, last: Option<LogIndex>) {
@@ -64,10 +59,7 @@ impl Probe for NodeWatch {
     }
 
     fn installed(&self, group: GroupId, applied: u64, digest: &dyn Fn() -> u64) {
-        let step = Step::Installed {
-            applied,
-            digest: without_bit_rot(digest),
-        };
+        let step = Step::Installed { applied, digest: without_bit_rot(digest) };
         self.watch.see(self.node, group, &step);
     }
 }

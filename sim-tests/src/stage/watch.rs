@@ -93,10 +93,7 @@ impl Watch {
     /// The last leader of each group.
     pub fn leaders(&self) -> Vec<(GroupId, NodeId)> {
         let seen = self.seen.lock();
-        seen.leaders
-            .iter()
-            .map(|(group, (_, node))| (*group, *node))
-            .collect()
+        seen.leaders.iter().map(|(group, (_, node))| (*group, *node)).collect()
     }
 
     /// The last vote for somebody who was not elected yet.
@@ -129,22 +126,13 @@ impl Watch {
             Step::Appended(_) => seen.appends.happened(node),
             _ => {}
         }
-        if let Step::Voted {
-            term,
-            candidate,
-            leads: true,
-        } = step
+        if let Step::Voted { term, candidate, leads: true } = step
             && *candidate == node
             && seen.leaders.insert(group, (*term, node)) != Some((*term, node))
         {
-            self.timeline
-                .add_now(&names::node(node.0), format!("leads {group} in term {term}"));
+            self.timeline.add_now(&names::node(node.0), format!("leads {group} in term {term}"));
         }
-        let Seen {
-            properties,
-            violations,
-            ..
-        } = &mut *seen;
+        let Seen { properties, violations, .. } = &mut *seen;
         for (name, property) in properties {
             if let Err(what) = property.see(node, group, step)
                 && violations.len() < VIOLATIONS_MAX

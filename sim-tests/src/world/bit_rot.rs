@@ -47,17 +47,9 @@ impl BitRot {
             && path.iter().any(|part| part == "letters" || part == "segments")
             && rng.percent(READS_PERCENT)
         {
-            self.bad
-                .entry(path.to_owned())
-                .or_default()
-                .insert(rng.range(range.clone()));
+            self.bad.entry(path.to_owned()).or_default().insert(rng.range(range.clone()));
         }
-        for at in self
-            .bad
-            .get(path)
-            .into_iter()
-            .flat_map(|bad| bad.range(range.clone()))
-        {
+        for at in self.bad.get(path).into_iter().flat_map(|bad| bad.range(range.clone())) {
             if at.is_multiple_of(EIO_EVERY) {
                 return Err(io::Error::from_raw_os_error(5));
             }

@@ -58,11 +58,7 @@ impl Store for Bucket {
                 std::future::pending::<()>().await;
             }
             sleep(latency).await;
-            let status = if request.headers.contains_key("range") {
-                206
-            } else {
-                200
-            };
+            let status = if request.headers.contains_key("range") { 206 } else { 200 };
             let response = Response::builder().status(status).body(Body::Whole(reply?));
             response.map_err(|_| internal_failure())
         })
@@ -88,12 +84,7 @@ impl Bucket {
     pub(crate) fn sizes(&self) -> BTreeMap<String, usize> {
         let state = self.0.lock();
         let late = state.late.iter().map(|(_, key, data)| (key, data));
-        state
-            .objects
-            .iter()
-            .chain(late)
-            .map(|(key, data)| (key.clone(), data.len()))
-            .collect()
+        state.objects.iter().chain(late).map(|(key, data)| (key.clone(), data.len())).collect()
     }
 }
 

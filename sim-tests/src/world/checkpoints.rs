@@ -13,9 +13,7 @@ use crate::rng::Rng;
 fn files(directory: &Path, group: GroupId) -> io::Result<Vec<PathBuf>> {
     let prefix = format!("{}-", group.0);
     let mut files: Vec<PathBuf> = match fs::read_dir(directory) {
-        Ok(entries) => entries
-            .map(|entry| entry.map(|e| e.path()))
-            .collect::<io::Result<_>>()?,
+        Ok(entries) => entries.map(|entry| entry.map(|e| e.path())).collect::<io::Result<_>>()?,
         // It has not run yet.
         Err(_) => return Ok(Vec::new()),
     };

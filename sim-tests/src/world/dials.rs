@@ -146,10 +146,7 @@ impl Dials {
     /// of their own.
     pub(crate) fn bytes_shared_with_log(&self) -> u64 {
         let pages = self.pages.lock();
-        let files = pages
-            .links
-            .values()
-            .flat_map(turmoil::fs::shim::std::fs::metadata);
+        let files = pages.links.values().flat_map(turmoil::fs::shim::std::fs::metadata);
         files.map(|file| file.len()).sum()
     }
 

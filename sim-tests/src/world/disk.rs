@@ -24,11 +24,7 @@ pub(super) struct SimDisk {
 
 impl SimDisk {
     pub(super) fn new(dials: Arc<Dials>) -> SimDisk {
-        SimDisk {
-            locked: Arc::default(),
-            opened: Mutex::default(),
-            dials,
-        }
+        SimDisk { locked: Arc::default(), opened: Mutex::default(), dials }
     }
 
     /// Lets open files follow a new name, as real ones do: turmoil's go on under the old one.
@@ -88,11 +84,7 @@ impl Disk for SimDisk {
         let bytes = fs::read(from)?;
         self.dials.change(false)?;
         self.open(to, true)?;
-        self.dials
-            .pages
-            .lock()
-            .links
-            .insert(from.to_owned(), to.to_owned());
+        self.dials.pages.lock().links.insert(from.to_owned(), to.to_owned());
         Named::open(to, false)?.write_durably(&bytes, 0)
     }
 
@@ -118,10 +110,7 @@ impl Disk for SimDisk {
         if !taken {
             return Err(io::Error::from(io::ErrorKind::WouldBlock));
         }
-        Ok(Box::new(Lock {
-            path: path.to_owned(),
-            locked: self.locked.clone(),
-        }))
+        Ok(Box::new(Lock { path: path.to_owned(), locked: self.locked.clone() }))
     }
 }
 
@@ -151,16 +140,11 @@ impl Named {
     fn open(path: &Path, create: bool) -> io::Result<Named> {
         let mut options = OpenOptions::new();
         let file = options.read(true).write(true).create(create).open(path)?;
-        Ok(Named {
-            path: path.to_owned(),
-            file,
-        })
+        Ok(Named { path: path.to_owned(), file })
     }
 
     fn is_of_log(&self) -> bool {
-        self.path
-            .parent()
-            .is_some_and(|directory| directory.ends_with("wal"))
+        self.path.parent().is_some_and(|directory| directory.ends_with("wal"))
     }
 
     fn len(&self) -> io::Result<u64> {
@@ -256,10 +240,7 @@ impl SimFile {
     /// The other end of a hard link, unless a power loss has taken it.
     fn other_name(&self, path: &Path) -> Option<Named> {
         let pages = self.dials.pages.lock();
-        let (from, to) = pages
-            .links
-            .iter()
-            .find(|(from, to)| *from == path || *to == path)?;
+        let (from, to) = pages.links.iter().find(|(from, to)| *from == path || *to == path)?;
         Named::open(if from == path { to } else { from }, false).ok()
     }
 
@@ -281,9 +262,8 @@ const BATCH_MARK: &[u8] = b"MRba";
 /// what. Not in the last batch of a file: that one could as well be torn, and nobody can tell.
 pub(crate) fn damage(directory: &Path, rng: &mut Rng) -> io::Result<String> {
     const SECTOR: usize = 512;
-    let mut files: Vec<PathBuf> = fs::read_dir(directory)?
-        .map(|entry| entry.map(|e| e.path()))
-        .collect::<io::Result<_>>()?;
+    let mut files: Vec<PathBuf> =
+        fs::read_dir(directory)?.map(|entry| entry.map(|e| e.path())).collect::<io::Result<_>>()?;
     files.sort();
     files.retain(|file| file.extension().is_some_and(|end| end == "wal"));
     if files.is_empty() {

@@ -26,10 +26,7 @@ impl Host for SimHost {
             (false, true) => NEARLY_FULL_FREE_BYTES,
             (false, false) => DISK_BYTES / 2,
         };
-        Some(Space {
-            total_bytes: DISK_BYTES,
-            free_bytes,
-        })
+        Some(Space { total_bytes: DISK_BYTES, free_bytes })
     }
 
     fn memory_limit(&self) -> Option<u64> {

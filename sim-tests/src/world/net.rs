@@ -19,10 +19,7 @@ impl Net for SimNet {
 
     fn bind<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn Listener>>> {
         Box::pin(async move {
-            let port = address
-                .rsplit(':')
-                .next()
-                .and_then(|port| port.parse::<u16>().ok());
+            let port = address.rsplit(':').next().and_then(|port| port.parse::<u16>().ok());
             let port = port.ok_or_else(|| io::Error::from(io::ErrorKind::InvalidInput))?;
             let listener = TcpListener::bind((IpAddr::V4(Ipv4Addr::UNSPECIFIED), port)).await?;
             Ok(Box::new(SimListener(listener)) as Box<dyn Listener>)

@@ -25,11 +25,7 @@ impl Page {
         let own_end = self.offset + self.before.len() as u64;
         let piece = |from: u64, to: u64| {
             let range = (from - self.offset) as usize..(to - self.offset) as usize;
-            Page {
-                path: self.path.clone(),
-                offset: from,
-                before: self.before[range].to_vec(),
-            }
+            Page { path: self.path.clone(), offset: from, before: self.before[range].to_vec() }
         };
         let mut left = Vec::new();
         if self.offset < start.min(own_end) {
@@ -56,11 +52,7 @@ pub(super) struct Pages {
 impl Pages {
     /// `path` is written at `offset`, where `before` stood.
     pub(super) fn write(&mut self, path: &Path, offset: u64, before: Vec<u8>) {
-        self.unsynced.push(Page {
-            path: path.to_owned(),
-            offset,
-            before,
-        });
+        self.unsynced.push(Page { path: path.to_owned(), offset, before });
     }
 
     /// So many bytes of `path` are written anew, and not lost any more.
@@ -144,11 +136,8 @@ mod tests {
         pages.sync(path, true);
         pages.restore(other, 0, 100);
         pages.restore(path, 11, 2);
-        let left: Vec<(u64, &[u8])> = pages
-            .lost
-            .iter()
-            .map(|page| (page.offset, page.before.as_slice()))
-            .collect();
+        let left: Vec<(u64, &[u8])> =
+            pages.lost.iter().map(|page| (page.offset, page.before.as_slice())).collect();
         assert_eq!(left, [(10, [1].as_slice()), (13, [4, 5].as_slice())]);
         pages.restore(path, 0, 100);
         assert!(pages.lost.is_empty() && pages.unsynced.is_empty());

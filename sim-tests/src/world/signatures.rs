@@ -29,10 +29,7 @@ impl Cryptography for Checksums {
         Box::pin(async move {
             sleep(GENERATE_TIME).await;
             anyhow::ensure!(attempt >= FAILURES, "a simulated failure");
-            Ok(NewKey {
-                private_key: "key".to_owned(),
-                certificate: "certificate".to_owned(),
-            })
+            Ok(NewKey { private_key: "key".to_owned(), certificate: "certificate".to_owned() })
         })
     }
 

@@ -43,10 +43,7 @@ impl Store for MemoryStore {
 
 impl MemoryStore {
     pub(crate) fn new(seed: u64) -> MemoryStore {
-        MemoryStore {
-            buckets: Mutex::default(),
-            rng: Mutex::new(Rng::new(seed).child("store")),
-        }
+        MemoryStore { buckets: Mutex::default(), rng: Mutex::new(Rng::new(seed).child("store")) }
     }
 
     async fn travel(&self, operation: Operation) -> Result<(), ApiError> {
@@ -64,9 +61,7 @@ impl MemoryStore {
         if request.operation == Operation::CreateBucket {
             buckets.entry(request.bucket.clone()).or_default();
         }
-        let objects = buckets
-            .get_mut(&request.bucket)
-            .ok_or_else(errors::no_such_bucket)?;
+        let objects = buckets.get_mut(&request.bucket).ok_or_else(errors::no_such_bucket)?;
         if request.operation == Operation::PutObject {
             objects.insert(request.key.clone(), body);
         }
@@ -85,10 +80,7 @@ impl MemoryStore {
             Operation::ListObjects => {
                 let listed = |key| json!({"Key": key, "Size": 0, "ETag": "", "LastModified": ""});
                 let all = Vec::from_iter(objects.keys().map(listed));
-                xml::document(
-                    "ListBucketResult",
-                    &json!({"IsTruncated": false, "Contents": all}),
-                )
+                xml::document("ListBucketResult", &json!({"IsTruncated": false, "Contents": all}))
             }
             other => panic!("no workload needs {other:?}"),
         };

@@ -20,8 +20,7 @@ impl Tiering {
     /// Sets all clocks forward. The nodes take a few seconds to agree on the new time.
     pub(crate) fn step_clocks(&self, step: Duration) {
         for host in &self.hosts {
-            host.clock_steps_ms
-                .fetch_add(step.as_millis() as u64, Ordering::Relaxed);
+            host.clock_steps_ms.fetch_add(step.as_millis() as u64, Ordering::Relaxed);
         }
     }
 
@@ -33,9 +32,7 @@ impl Tiering {
     /// The bytes of each host's payload files.
     pub(crate) fn payload_bytes(&self) -> Vec<u64> {
         let hosts = self.hosts.iter();
-        hosts
-            .map(|host| host.payload_bytes.load(Ordering::Relaxed))
-            .collect()
+        hosts.map(|host| host.payload_bytes.load(Ordering::Relaxed)).collect()
     }
 }
 

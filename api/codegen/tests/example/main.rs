@@ -19,10 +19,7 @@ const SERVICE: Service = Service {
     ..Service::UNKNOWN
 };
 
-static SERVICES: &[Entry<Operation>] = &[Entry {
-    service: SERVICE,
-    operation: Operation::named,
-}];
+static SERVICES: &[Entry<Operation>] = &[Entry { service: SERVICE, operation: Operation::named }];
 
 fn call(header: (&str, &str), body: String) -> Call<Operation> {
     let request = http::Request::post("/").header(header.0, header.1);
@@ -78,26 +75,10 @@ fn violations_name_their_path_and_constraint() {
     let label = "Member must have length less than or equal to 3, Member must have length greater \
         than or equal to 1, Member must satisfy regular expression pattern: [\\w-]+";
     for (members, value, constraint) in [
-        (
-            "Parent.Count=1",
-            "null at 'parent.type'",
-            "Member must not be null",
-        ),
-        (
-            "Replies.member.1.Type=x",
-            "'x' at 'replies.1.member.type'",
-            enumeration,
-        ),
-        (
-            "Ratio=1.5",
-            "'1.5' at 'ratio'",
-            "Member must have value less than or equal to 1",
-        ),
-        (
-            "Password=secret",
-            "at 'password'",
-            "Member must have length greater than or equal to 8",
-        ),
+        ("Parent.Count=1", "null at 'parent.type'", "Member must not be null"),
+        ("Replies.member.1.Type=x", "'x' at 'replies.1.member.type'", enumeration),
+        ("Ratio=1.5", "'1.5' at 'ratio'", "Member must have value less than or equal to 1"),
+        ("Password=secret", "at 'password'", "Member must have length greater than or equal to 8"),
         (
             "Label.1=a&Label.2=b+c",
             "'[a, b c]' at 'labels'",

@@ -43,10 +43,7 @@ impl Condition {
     ) -> Option<Condition> {
         let operator = parsed.operator.replace("Not", "");
         let negated = operator != parsed.operator;
-        let tests = parsed
-            .values
-            .iter()
-            .map(|value| Test::new(&operator, value, variables));
+        let tests = parsed.values.iter().map(|value| Test::new(&operator, value, variables));
         let tests: Vec<Test> = tests.collect::<Option<_>>()?;
         // A plain negated operator demands that no value matches.
         let quantifier = parsed.quantifier.unwrap_or(match negated {
@@ -72,10 +69,8 @@ impl Condition {
     pub(crate) fn holds(&self, effect: Effect, context: &Context<'_>) -> bool {
         let values = context.values(&self.key);
         let passes = |value: &String| {
-            let mut tests = self
-                .tests
-                .iter()
-                .take_while(|_| context.spend(VALUE_STEPS + value.len()));
+            let mut tests =
+                self.tests.iter().take_while(|_| context.spend(VALUE_STEPS + value.len()));
             self.negated != tests.any(|test| test.passes(value, context))
         };
         match self.quantifier {
@@ -111,9 +106,9 @@ impl Test {
     fn passes(&self, value: &str, context: &Context<'_>) -> bool {
         match self {
             Test::Text(pattern) => pattern.matches(value, context),
-            Test::Number(holds, limit) => number(value)
-                .and_then(|given| given.partial_cmp(limit))
-                .is_some_and(holds),
+            Test::Number(holds, limit) => {
+                number(value).and_then(|given| given.partial_cmp(limit)).is_some_and(holds)
+            }
             Test::Date(holds, limit) => date(value).is_some_and(|given| holds(given.cmp(limit))),
             Test::Network(block) => network(value).is_some_and(|given| block.contains(&given)),
             Test::Absent => false,
@@ -149,9 +144,7 @@ fn date(text: &str) -> Option<i64> {
         return seconds.checked_mul(1000);
     }
     let (day, time) = text.split_once('T').unwrap_or((text, "00:00"));
-    let (time, zone) = time
-        .find(['Z', '+', '-'])
-        .map_or((time, "Z"), |at| time.split_at(at));
+    let (time, zone) = time.find(['Z', '+', '-']).map_or((time, "Z"), |at| time.split_at(at));
     let first = if day.len() == "2000-01".len() { "-01" } else { "" };
     let seconds = if time.len() == "00:00".len() { ":00" } else { "" };
     let parsed = DateTime::parse_from_rfc3339(&format!("{day}{first}T{time}{seconds}{zone}"));

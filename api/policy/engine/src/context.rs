@@ -20,11 +20,7 @@ impl Keys {
     /// Adds a value to a key, which keeps its earlier values.
     pub fn add(&mut self, name: impl Into<Cow<'static, str>>, value: impl Into<String>) {
         let name = name.into();
-        let name = if name.is_ascii() {
-            name
-        } else {
-            name.to_lowercase().into()
-        };
+        let name = if name.is_ascii() { name } else { name.to_lowercase().into() };
         self.0.push((name, value.into()));
     }
 
@@ -41,11 +37,7 @@ impl Keys {
         let name = lowered.as_deref().unwrap_or(name);
         let found = self.0.iter().filter(|(key, value)| {
             let is_family = value == Keys::UNKNOWN && key.ends_with('/');
-            let compared = if is_family {
-                name.get(..key.len())
-            } else {
-                Some(name)
-            };
+            let compared = if is_family { name.get(..key.len()) } else { Some(name) };
             compared.is_some_and(|name| key.eq_ignore_ascii_case(name))
         });
         found.map(|(_, value)| value.clone()).collect()
@@ -67,10 +59,7 @@ pub(crate) struct KeyName {
 
 impl KeyName {
     pub(crate) fn new(name: &str) -> KeyName {
-        KeyName {
-            written: name.to_owned(),
-            lower_case: name.to_lowercase(),
-        }
+        KeyName { written: name.to_owned(), lower_case: name.to_lowercase() }
     }
 }
 
@@ -83,10 +72,7 @@ pub(crate) struct Context<'a> {
 
 impl<'a> Context<'a> {
     pub(crate) fn new(lookup: &'a dyn Fn(&KeyName) -> Vec<String>) -> Context<'a> {
-        Context {
-            lookup,
-            steps: Cell::new(0),
-        }
+        Context { lookup, steps: Cell::new(0) }
     }
 
     pub(crate) fn values(&self, key: &KeyName) -> Vec<String> {

@@ -138,9 +138,7 @@ pub fn explain<'a>(identity: &'a Identity, request: &Request<'a>) -> Explanation
     let (context, mut statements) = (Context::new(&lookup), Vec::new());
     let decision = decide(identity, request, &context, |one| statements.push(one));
     let in_boundary = |effect| {
-        statements
-            .iter()
-            .any(|one| one.source == Source::Boundary && one.effect == effect)
+        statements.iter().any(|one| one.source == Source::Boundary && one.effect == effect)
     };
     let boundary_allows = in_boundary(Effect::Allow) && !in_boundary(Effect::Deny);
     statements.retain(|one| match decision {
@@ -160,9 +158,7 @@ pub fn explain<'a>(identity: &'a Identity, request: &Request<'a>) -> Explanation
 /// The account that the resource belongs to.
 fn owner<'a>(identity: &'a Identity, request: &Request<'a>) -> Option<&'a str> {
     let account = Arn::parse(request.resource).map(|arn| arn.account);
-    account
-        .filter(|account| !matches!(*account, "" | "aws"))
-        .or(identity.principal.account())
+    account.filter(|account| !matches!(*account, "" | "aws")).or(identity.principal.account())
 }
 
 fn values(identity: &Identity, request: &Request<'_>, key: &str) -> Vec<String> {
@@ -225,16 +221,12 @@ fn decide<'a>(
             Some(policies) => allow(policies, Source::Session),
             None => !matches!(principal, Principal::FederatedUser { .. }),
         },
-        resource: request
-            .resource_policy
-            .and_then(|policy| scan(policy, source_of(kind))),
+        resource: request.resource_policy.and_then(|policy| scan(policy, source_of(kind))),
     };
     match denied_by {
         _ if context.is_exhausted() => Decision::TooComplex,
         Some(source) => Decision::ExplicitDeny(source),
-        None => grants
-            .lacking(&caller, kind)
-            .map_or(Decision::Allowed, Decision::ImplicitDeny),
+        None => grants.lacking(&caller, kind).map_or(Decision::Allowed, Decision::ImplicitDeny),
     }
 }
 

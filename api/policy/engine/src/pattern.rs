@@ -51,11 +51,7 @@ struct Variable {
 
 impl Pattern {
     pub(crate) fn new(mut text: &str, comparison: Comparison, variables: Variables) -> Pattern {
-        let mut pattern = Pattern {
-            comparison,
-            bytes: Vec::new(),
-            variables: Vec::new(),
-        };
+        let mut pattern = Pattern { comparison, bytes: Vec::new(), variables: Vec::new() };
         while variables == Variables::Replaced
             && let Some((before, rest)) = text.split_once("${")
             && let Some((variable, after)) = rest.split_once('}')
@@ -69,13 +65,12 @@ impl Pattern {
     }
 
     fn push_text(&mut self, text: &str) {
-        self.bytes
-            .extend(text.bytes().map(|byte| match (self.comparison, byte) {
-                (Comparison::Exact | Comparison::IgnoreCase, _) => byte,
-                (_, b'*') => ANY,
-                (_, b'?') => ONE,
-                _ => byte,
-            }));
+        self.bytes.extend(text.bytes().map(|byte| match (self.comparison, byte) {
+            (Comparison::Exact | Comparison::IgnoreCase, _) => byte,
+            (_, b'*') => ANY,
+            (_, b'?') => ONE,
+            _ => byte,
+        }));
     }
 
     fn push_variable(&mut self, text: &str) {

@@ -63,11 +63,7 @@ impl Policy {
             let tree = serde_json::from_str(text).unwrap_or_default();
             Some((Statement::stored(&tree, kind, variables)?, location))
         });
-        Policy {
-            name: name.to_owned(),
-            kind,
-            statements: statements.collect(),
-        }
+        Policy { name: name.to_owned(), kind, statements: statements.collect() }
     }
 }
 

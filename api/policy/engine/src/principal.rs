@@ -94,11 +94,7 @@ impl Principal {
         match self {
             Self::Root { account, .. } => account.clone(),
             Self::User { id, .. } => id.clone(),
-            Self::RoleSession {
-                role_id,
-                session_name,
-                ..
-            } => format!("{role_id}:{session_name}"),
+            Self::RoleSession { role_id, session_name, .. } => format!("{role_id}:{session_name}"),
             Self::FederatedUser { account, name, .. } => format!("{account}:{name}"),
             _ => self.arn().to_owned(),
         }
@@ -243,10 +239,8 @@ impl Caller<'_> {
     pub(crate) fn among(&self, element: &Element<Selector>, effect: Effect) -> Option<Named> {
         let is_provider = matches!(self.principal, Principal::Federated { .. });
         let needs_name = is_provider && effect == Effect::Allow;
-        let selectors = element
-            .values
-            .iter()
-            .filter(|one| !needs_name || **one != Selector::Anyone);
+        let selectors =
+            element.values.iter().filter(|one| !needs_name || **one != Selector::Anyone);
         let mut names = selectors.filter_map(|selector| selector.names(self.principal));
         if !element.negated {
             return names.max();

@@ -38,19 +38,14 @@ impl Statement {
             let compiled: Result<_, _> = values.iter().map(compile).collect();
             compiled.map(|values| Element { negated, values })
         });
-        let conditions = parsed
-            .conditions
-            .iter()
-            .map(|one| Condition::compile(one, variables));
+        let conditions = parsed.conditions.iter().map(|one| Condition::compile(one, variables));
         let conditions: Option<_> = conditions.collect();
         Ok(Statement {
             sid: parsed.sid,
             effect: parsed.effect,
             principals: principals.transpose()?,
             actions: Some(actions(parsed.actions)),
-            resources: parsed
-                .resources
-                .map(|all| patterns(all, Comparison::Arn, variables)),
+            resources: parsed.resources.map(|all| patterns(all, Comparison::Arn, variables)),
             conditions: conditions.ok_or_else(|| Malformed::new(BAD_VALUE))?,
         })
     }
@@ -105,20 +100,13 @@ impl Statement {
         };
         covers(&self.resources, resource).then_some(())?;
         // All conditions are tested, so that an explanation lists every missing key.
-        let failed = self
-            .conditions
-            .iter()
-            .filter(|one| !one.holds(self.effect, context))
-            .count();
+        let failed = self.conditions.iter().filter(|one| !one.holds(self.effect, context)).count();
         (failed == 0).then_some(named)
     }
 }
 
 fn default_to_nothing<T>(element: &mut Option<Element<T>>) {
-    element.get_or_insert(Element {
-        negated: false,
-        values: Vec::new(),
-    });
+    element.get_or_insert(Element { negated: false, values: Vec::new() });
 }
 
 fn actions(element: Element<String>) -> Element<Pattern> {
@@ -131,8 +119,5 @@ fn patterns(
     variables: Variables,
 ) -> Element<Pattern> {
     let compile = |text: &String| Pattern::new(text, comparison, variables);
-    Element {
-        negated: element.negated,
-        values: element.values.iter().map(compile).collect(),
-    }
+    Element { negated: element.negated, values: element.values.iter().map(compile).collect() }
 }

@@ -15,10 +15,7 @@ const SESSION: &str = "arn:aws:sts::111111111111:assumed-role/worker/s";
 const PROVIDER: &str = "arn:aws:iam::111111111111:oidc-provider/example.com";
 
 fn root() -> Identity {
-    Identity::new(Principal::Root {
-        account: HOME.into(),
-        arn: ROOT.into(),
-    })
+    Identity::new(Principal::Root { account: HOME.into(), arn: ROOT.into() })
 }
 
 fn user() -> Identity {
@@ -82,21 +79,13 @@ fn request<'a>(resource: &'a str, policy: &'a Policy) -> Request<'a> {
 }
 
 fn send(identity: &Identity, resource: &str, changes: Value) -> Decision {
-    evaluate(
-        identity,
-        &request(resource, &policy(PolicyKind::Resource, changes)),
-    )
+    evaluate(identity, &request(resource, &policy(PolicyKind::Resource, changes)))
 }
 
 #[test]
 fn a_closer_name_grants_more() {
-    let [identity, boundary, limit, resource] = [
-        Source::Identity,
-        Source::Boundary,
-        Source::Session,
-        Source::Resource,
-    ]
-    .map(ImplicitDeny);
+    let [identity, boundary, limit, resource] =
+        [Source::Identity, Source::Boundary, Source::Session, Source::Resource].map(ImplicitDeny);
     for (caller, queue, named, expected) in [
         (root(), QUEUE, USER, Allowed),
         (root(), FOREIGN, USER, resource),
@@ -163,16 +152,11 @@ fn keys_and_roles_must_allow_or_delegate() {
 #[test]
 fn callers_without_an_account_need_the_resources_policy() {
     let (name, provider) = ("sns.amazonaws.com".into(), PROVIDER.into());
-    let callers = [
-        Principal::Anonymous,
-        Principal::Service { name },
-        Principal::Federated { provider },
-    ]
-    .map(Identity::new);
+    let callers =
+        [Principal::Anonymous, Principal::Service { name }, Principal::Federated { provider }]
+            .map(Identity::new);
     let allowed = |name: &str, who: Value| {
-        callers
-            .each_ref()
-            .map(|one| send(one, QUEUE, json!({name: who})).is_allowed())
+        callers.each_ref().map(|one| send(one, QUEUE, json!({name: who})).is_allowed())
     };
     for (who, expected) in [
         (json!("*"), [true, true, false]),
@@ -183,10 +167,7 @@ fn callers_without_an_account_need_the_resources_policy() {
     ] {
         assert_eq!(allowed("Principal", who), expected);
     }
-    assert_eq!(
-        allowed("NotPrincipal", json!({"AWS": USER})),
-        [false, true, false]
-    );
+    assert_eq!(allowed("NotPrincipal", json!({"AWS": USER})), [false, true, false]);
 }
 
 #[test]
@@ -204,11 +185,7 @@ fn not_principal_exempts_only_fully_named_callers() {
         (Identity::new(Principal::Anonymous), QUEUE, vec![ROOT], true),
     ] {
         let deny = json!({"Effect": "Deny", "NotPrincipal": {"AWS": named}});
-        assert_eq!(
-            send(&caller, queue, deny).is_explicit_deny(),
-            is_denied,
-            "{named:?}"
-        );
+        assert_eq!(send(&caller, queue, deny).is_explicit_deny(), is_denied, "{named:?}");
     }
 }
 
@@ -249,15 +226,9 @@ fn operators() {
         let words: Vec<&str> = line.split_whitespace().collect();
         let mut caller = user();
         caller.keys.add("star", "*");
-        words[3..]
-            .iter()
-            .for_each(|value| caller.keys.add("tag/Ä", *value));
+        words[3..].iter().for_each(|value| caller.keys.add("tag/Ä", *value));
         let changes = json!({"Principal": "*", "Condition": {words[1]: {"TAG/ä": words[2]}}});
-        assert_eq!(
-            send(&caller, QUEUE, changes).is_allowed().to_string(),
-            words[0],
-            "{line}"
-        );
+        assert_eq!(send(&caller, QUEUE, changes).is_allowed().to_string(), words[0], "{line}");
     }
 }
 
@@ -276,11 +247,7 @@ fn hostile_patterns_are_bounded_and_fail_closed() {
     caller.keys.add("k", "a".repeat(4000));
     let deny = |pattern: String| {
         let condition = json!({"StringLike": {"k": pattern + "b"}});
-        send(
-            &caller,
-            QUEUE,
-            json!({"Effect": "Deny", "Principal": "*", "Condition": condition}),
-        )
+        send(&caller, QUEUE, json!({"Effect": "Deny", "Principal": "*", "Condition": condition}))
     };
     assert_eq!(deny("*a".repeat(1000)), Allowed);
     assert_eq!(deny(format!("*{}", "a".repeat(2000))), Decision::TooComplex);
@@ -300,10 +267,7 @@ fn malformed_policies_are_rejected() {
         (json!({"Sid": "a b"}), "alpha-numeric"),
         (json!({"Condition": {"IpAddress": {"k": "x"}}}), "legacy"),
     ] {
-        assert!(
-            message(&document(changes), PolicyKind::Identity).contains(expected),
-            "{expected}"
-        );
+        assert!(message(&document(changes), PolicyKind::Identity).contains(expected), "{expected}");
     }
     let repeated = document(json!({"Sid": "Allow"})).replace("Sid", "Effect");
     assert!(message(&repeated, PolicyKind::Identity).contains("Syntax"));
@@ -336,13 +300,8 @@ fn an_explanation_locates_the_deciding_statement() {
   }]}"#;
     let (caller, policy) = (user(), Policy::parse("p", text, PolicyKind::Resource).unwrap());
     let found = explain(&caller, &request(QUEUE, &policy));
-    let [Matched { sid, location, .. }] = found.statements[..] else {
-        panic!("{found:?}")
-    };
+    let [Matched { sid, location, .. }] = found.statements[..] else { panic!("{found:?}") };
     assert_eq!((sid, location.number), (Some("no"), 2));
-    assert_eq!(
-        [location.start, location.end].map(|at| (at.line, at.column)),
-        [(2, 4), (4, 4)]
-    );
+    assert_eq!([location.start, location.end].map(|at| (at.line, at.column)), [(2, 4), (4, 4)]);
     assert_eq!(Vec::from_iter(found.missing_keys), ["aws:SourceIp"]);
 }

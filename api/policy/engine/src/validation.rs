@@ -68,11 +68,7 @@ pub(crate) fn parse(json: &str, kind: PolicyKind) -> Result<api_policy::Policy, 
     // A repeated member would silently replace the first, which may be a condition.
     require(members_written(json) == members_parsed(&tree), SYNTAX)?;
     let document = Document::new(tree).ok_or_else(syntax)?;
-    for statement in document
-        .statements()
-        .iter()
-        .filter(|one| one.get("Effect").is_some())
-    {
+    for statement in document.statements().iter().filter(|one| one.get("Effect").is_some()) {
         let has = |name: &str| !one_or_more(statement.get(name)).is_empty();
         let message = match kind {
             PolicyKind::Identity => "Policy statement must contain actions.",
@@ -121,15 +117,9 @@ fn check_patterns(statement: &Statement, kind: PolicyKind) -> Result<(), Malform
         "Actions/Conditions must be prefaced by a vendor, e.g., iam, sdb, ec2, etc.";
     for action in statement.actions.values.iter().filter(|action| *action != "*") {
         let (vendor, name) = action.split_once(':').ok_or_else(|| Malformed::new(NO_VENDOR))?;
-        require(
-            !name.contains(':'),
-            "Actions/Condition can contain only one colon.",
-        )?;
+        require(!name.contains(':'), "Actions/Condition can contain only one colon.")?;
         let is_plain = vendor.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-');
-        require(
-            is_plain && !vendor.is_empty(),
-            format_args!("Vendor {vendor} is not valid"),
-        )?;
+        require(is_plain && !vendor.is_empty(), format_args!("Vendor {vendor} is not valid"))?;
         require(
             kind != PolicyKind::Trust || vendor.eq_ignore_ascii_case("sts"),
             "AssumeRole policy may only specify STS AssumeRole actions.",

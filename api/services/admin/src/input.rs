@@ -88,8 +88,6 @@ fn check_limit(limit: Option<u64>) -> Result<(), ApiError> {
 fn check_selection(selection: &Selection) -> Result<(), ApiError> {
     match selection.messages.len() {
         1..=SELECTION_MAX => Ok(()),
-        _ => Err(invalid(format!(
-            "Messages must have 1 to {SELECTION_MAX} entries."
-        ))),
+        _ => Err(invalid(format!("Messages must have 1 to {SELECTION_MAX} entries."))),
     }
 }

@@ -59,10 +59,7 @@ pub fn not_served(target: &[u8]) -> Option<ApiError> {
         ("ReferenceDataSource", SQL_DISCONTINUED),
         ("VpcConfiguration", NO_VPCS),
         ("Snapshot", NO_ENHANCED_SNAPSHOTS),
-        (
-            "Maintenance",
-            "There are no maintenance windows: you upgrade the runners yourself.",
-        ),
+        ("Maintenance", "There are no maintenance windows: you upgrade the runners yourself."),
     ];
     let found = advice.into_iter().find(|(part, _)| name.contains(part));
     found.map(|(_, message)| unsupported(message))

@@ -43,10 +43,7 @@ impl Group {
     pub fn advance(&mut self, observed: &Observed, now_ms: u64) -> Plan {
         self.run_schedules(now_ms);
         let notifications = self.observe(observed, now_ms);
-        let present = self
-            .instances
-            .iter()
-            .filter(|(id, _)| observed.instances.contains_key(*id));
+        let present = self.instances.iter().filter(|(id, _)| observed.instances.contains_key(*id));
         let (stopping, mut active): (Vec<_>, Vec<_>) =
             present.partition(|(_, own)| own.state == State::Terminating);
         let running = active.len() as u32;
@@ -60,17 +57,10 @@ impl Group {
         active.truncate(running.saturating_sub(capacity) as usize);
         let stop = Vec::from_iter(stopping.into_iter().chain(active).map(|(id, _)| id.clone()));
         for id in stop.iter().filter(|_| observed.stops_by_id) {
-            self.instances
-                .entry(id.clone())
-                .and_modify(|own| own.state = State::Terminating);
+            self.instances.entry(id.clone()).and_modify(|own| own.state = State::Terminating);
         }
         let is_gone = self.is_deleting && self.instances.is_empty();
-        Plan {
-            capacity,
-            stop,
-            notifications,
-            is_gone,
-        }
+        Plan { capacity, stop, notifications, is_gone }
     }
 
     /// Runs due schedules and records that the back end fails. Until the caller clears
@@ -78,10 +68,8 @@ impl Group {
     pub fn fail(&mut self, error: &str, now_ms: u64) -> Vec<Notification> {
         self.run_schedules(now_ms);
         let error = String::from_iter(error.chars().filter(|c| !c.is_control()).take(255));
-        let mut failures = self
-            .activities
-            .iter()
-            .filter(|own| matches!(own.event, Event::Failed(_)));
+        let mut failures =
+            self.activities.iter().filter(|own| matches!(own.event, Event::Failed(_)));
         let is_recent = failures.any(|own| now_ms < own.time_ms + FAILURE_PAUSE_MS);
         if self.error.as_ref().is_some_and(|old| *old == error || is_recent) {
             return Vec::new();
@@ -97,10 +85,8 @@ impl Group {
         self.instances.retain(|id, _| {
             let has_ended = !observed.instances.contains_key(id) && events.len() < EVENTS_MAX;
             if has_ended {
-                events.push((
-                    Event::Terminated(id.clone()),
-                    "an instance was taken out of service",
-                ));
+                events
+                    .push((Event::Terminated(id.clone()), "an instance was taken out of service"));
             }
             !has_ended
         });
@@ -108,11 +94,7 @@ impl Group {
             if self.instances.len() >= INSTANCES_MAX && !self.instances.contains_key(id) {
                 continue;
             }
-            let new = Instance {
-                state,
-                in_service_ms: None,
-                is_protected: self.protects_new,
-            };
+            let new = Instance { state, in_service_ms: None, is_protected: self.protects_new };
             let own = self.instances.entry(id.clone()).or_insert(new);
             if own.state != State::Terminating || !observed.stops_by_id {
                 own.state = state;

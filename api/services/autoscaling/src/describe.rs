@@ -17,10 +17,7 @@ impl Group {
             metric: Some(name.clone()),
             granularity: Some("1Minute".into()),
         });
-        let instances = self
-            .instances
-            .iter()
-            .map(|(id, own)| self.describe_instance(id, own));
+        let instances = self.instances.iter().map(|(id, own)| self.describe_instance(id, own));
         AutoScalingGroup {
             auto_scaling_group_name: self.name.clone(),
             auto_scaling_group_arn: Some(self.arn()),
@@ -104,10 +101,7 @@ impl Group {
 
     /// The zone that its instances report, because the model requires one.
     pub(crate) fn zone(&self) -> String {
-        self.zones
-            .first()
-            .cloned()
-            .unwrap_or_else(|| format!("{}a", self.region))
+        self.zones.first().cloned().unwrap_or_else(|| format!("{}a", self.region))
     }
 
     fn describe_instance(&self, id: &str, instance: &group::Instance) -> Instance {

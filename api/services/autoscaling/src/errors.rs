@@ -18,12 +18,8 @@ pub fn not_found(kind: &str, name: &str) -> ApiError {
 
 /// Returns `LimitExceeded` if `count` exceeds `max`.
 pub fn at_most(count: usize, max: usize, what: &str) -> Result<(), ApiError> {
-    let error = || {
-        ApiError::new(
-            &specs::LIMIT_EXCEEDED_FAULT,
-            format!("The limit is {max} {what}."),
-        )
-    };
+    let error =
+        || ApiError::new(&specs::LIMIT_EXCEEDED_FAULT, format!("The limit is {max} {what}."));
     (count <= max).then_some(()).ok_or_else(error)
 }
 
@@ -37,11 +33,7 @@ macro_rules! ensure {
 pub use ensure;
 
 pub(crate) fn one_of(member: &str, value: &str, known: &[&str]) -> Result<(), ApiError> {
-    ensure!(
-        known.contains(&value),
-        "{member} must be one of: {}",
-        known.join(", ")
-    );
+    ensure!(known.contains(&value), "{member} must be one of: {}", known.join(", "));
     Ok(())
 }
 

@@ -230,12 +230,7 @@ impl Group {
             self.activities.remove(oldest);
         }
         let cause = format!("At {} {reason}.", utc(now_ms).format("%FT%TZ"));
-        let activity = Activity {
-            id: self.next_id(),
-            time_ms: now_ms,
-            event,
-            cause,
-        };
+        let activity = Activity { id: self.next_id(), time_ms: now_ms, event, cause };
         self.activities.push(activity.clone());
         activity
     }
@@ -247,10 +242,7 @@ impl Sizes {
         let (min, max) = (self.min.unwrap_or(min), self.max.unwrap_or(max));
         let desired = self.desired.unwrap_or(min);
         ensure!(max <= SIZE_MAX, "Max bound, {max}, must be at most {SIZE_MAX}");
-        ensure!(
-            min <= max,
-            "Max bound, {max}, must be greater than or equal to min bound, {min}"
-        );
+        ensure!(min <= max, "Max bound, {max}, must be greater than or equal to min bound, {min}");
         ensure!(
             (min..=max).contains(&desired),
             "Desired capacity:{desired} must be between the specified min size:{min} and \

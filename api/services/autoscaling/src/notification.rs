@@ -70,9 +70,7 @@ impl Group {
         body["EC2InstanceId"] = json!(instance);
         body["Details"] = json!({ "Availability Zone": self.zone() });
         let topics = self.topics.iter().filter(|(_, types)| types.contains(kind));
-        topics
-            .map(|(topic, _)| self.notification(topic, words, body.clone()))
-            .collect()
+        topics.map(|(topic, _)| self.notification(topic, words, body.clone())).collect()
     }
 
     fn notification(&self, topic: &str, words: &str, mut body: Value) -> Notification {

@@ -40,20 +40,14 @@ impl Group {
             let id = self.next_id();
             self.arn_of("scalingPolicy", &id, &format!(":policyName/{name}"))
         });
-        let policy = Policy {
-            arn,
-            definition,
-            needed: None,
-        };
+        let policy = Policy { arn, definition, needed: None };
         self.policies.insert(name, policy.clone());
         Ok(policy)
     }
 
     /// The policy with this name or ARN.
     pub fn policy(&self, name: &str) -> Option<&Policy> {
-        self.policies
-            .get(name)
-            .or_else(|| self.policies.values().find(|own| own.arn == name))
+        self.policies.get(name).or_else(|| self.policies.values().find(|own| own.arn == name))
     }
 }
 
@@ -72,10 +66,7 @@ impl Policy {
         };
         let group = &self.definition.auto_scaling_group_name;
         let id = self.arn.split(':').nth(6).unwrap_or_default();
-        sides
-            .iter()
-            .map(|side| format!("TargetTracking-{group:.190}-Alarm{side}-{id}"))
-            .collect()
+        sides.iter().map(|side| format!("TargetTracking-{group:.190}-Alarm{side}-{id}")).collect()
     }
 
     /// The `PutMetricAlarm` requests for those alarms, in AWS JSON. The numbers of periods were
@@ -89,10 +80,8 @@ impl Policy {
         };
         let mut alarm = metric_of(tracking)?;
         alarm["AlarmActions"] = json!([self.arn]);
-        alarm["AlarmDescription"] = json!(format!(
-            "DO NOT EDIT OR DELETE. For {TRACKING} policy {}.",
-            self.arn
-        ));
+        alarm["AlarmDescription"] =
+            json!(format!("DO NOT EDIT OR DELETE. For {TRACKING} policy {}.", self.arn));
         let sides = [("GreaterThanThreshold", 3, 1.0), ("LessThanThreshold", 15, 0.9)];
         let named = self.alarm_names().into_iter().zip(sides);
         let alarms = named.map(|(name, (operator, periods, share))| {
@@ -153,41 +142,23 @@ fn complete(policy: &mut PutScalingPolicyInput) -> Result<(), ApiError> {
         }
     }
     let adjustment = policy.adjustment_type.as_deref().unwrap_or(EXACT);
-    one_of(
-        "AdjustmentType",
-        adjustment,
-        &["ChangeInCapacity", EXACT, PERCENT],
-    )?;
+    one_of("AdjustmentType", adjustment, &["ChangeInCapacity", EXACT, PERCENT])?;
     let magnitude = policy.min_adjustment_magnitude.or(policy.min_adjustment_step);
     ensure!(
         adjustment == PERCENT || magnitude.unwrap_or(0) == 0,
         "MinAdjustmentMagnitude needs {PERCENT}"
     );
-    let amounts = policy
-        .step_adjustments
-        .iter()
-        .flatten()
-        .map(|step| step.scaling_adjustment);
+    let amounts = policy.step_adjustments.iter().flatten().map(|step| step.scaling_adjustment);
     let has_negative = amounts.chain(policy.scaling_adjustment).any(i32::is_negative);
-    ensure!(
-        adjustment != EXACT || !has_negative,
-        "An {EXACT} cannot be negative"
-    );
+    ensure!(adjustment != EXACT || !has_negative, "An {EXACT} cannot be negative");
     if let Some(steps) = &policy.step_adjustments {
         let aggregation = policy.metric_aggregation_type.get_or_insert("Average".into());
-        one_of(
-            "MetricAggregationType",
-            aggregation,
-            &["Average", "Minimum", "Maximum"],
-        )?;
+        one_of("MetricAggregationType", aggregation, &["Average", "Minimum", "Maximum"])?;
         check_steps(steps)?;
     }
     if let Some(tracking) = &mut policy.target_tracking_configuration {
         let target = tracking.target_value;
-        ensure!(
-            target > 0.0 && target.is_finite(),
-            "TargetValue must be a positive number"
-        );
+        ensure!(target > 0.0 && target.is_finite(), "TargetValue must be a positive number");
         tracking.disable_scale_in.get_or_insert(false);
     }
     policy.enabled.get_or_insert(true);
@@ -200,25 +171,13 @@ fn check_steps(steps: &[StepAdjustment]) -> Result<(), ApiError> {
     let mut bounds = Vec::from_iter(steps.iter().map(StepAdjustment::bounds));
     bounds.sort_by(|left, right| left.0.total_cmp(&right.0));
     for (lower, upper) in &bounds {
-        ensure!(
-            lower < upper,
-            "A step's lower bound must be less than its upper bound"
-        );
-        ensure!(
-            lower.is_finite() || upper.is_finite(),
-            "A step needs at least one bound"
-        );
+        ensure!(lower < upper, "A step's lower bound must be less than its upper bound");
+        ensure!(lower.is_finite() || upper.is_finite(), "A step needs at least one bound");
     }
     let is_joined = bounds.windows(2).all(|pair| pair[0].1 == pair[1].0);
     ensure!(is_joined, "Steps cannot overlap or have gaps between them");
     let (first, last) = (bounds[0].0, bounds[bounds.len() - 1].1);
-    ensure!(
-        first >= 0.0 || first.is_infinite(),
-        "One step must have no lower bound"
-    );
-    ensure!(
-        last <= 0.0 || last.is_infinite(),
-        "One step must have no upper bound"
-    );
+    ensure!(first >= 0.0 || first.is_infinite(), "One step must have no lower bound");
+    ensure!(last <= 0.0 || last.is_infinite(), "One step must have no upper bound");
     Ok(())
 }

@@ -91,13 +91,8 @@ impl Replicas {
             };
             (format!("i-{:.8}{number:09}", group.id), state)
         };
-        let instances = (1..=self.desired.max(self.present).min(SIZE_MAX))
-            .map(instance)
-            .collect();
-        Observed {
-            instances,
-            stops_by_id: false,
-        }
+        let instances = (1..=self.desired.max(self.present).min(SIZE_MAX)).map(instance).collect();
+        Observed { instances, stops_by_id: false }
     }
 }
 
@@ -106,11 +101,7 @@ mod tests {
     use super::*;
 
     fn states(replicas: &Replicas) -> Vec<State> {
-        replicas
-            .observed(&Group::default())
-            .instances
-            .into_values()
-            .collect()
+        replicas.observed(&Group::default()).instances.into_values().collect()
     }
 
     #[test]
@@ -118,10 +109,7 @@ mod tests {
         let json = r#"{"metadata": {"resourceVersion": "7"}, "spec": {"replicas": 2},
             "status": {"replicas": 3, "readyReplicas": 1}}"#;
         let replicas = serde_json::from_str::<Workload>(json).unwrap().into();
-        assert_eq!(
-            states(&replicas),
-            [State::InService, State::Pending, State::Terminating]
-        );
+        assert_eq!(states(&replicas), [State::InService, State::Pending, State::Terminating]);
     }
 
     #[test]
@@ -130,9 +118,6 @@ mod tests {
             let json = format!(r#"{{"desiredCapacity": 1.0, "actualCapacity": {actual}}}"#);
             Replicas::of_webhook(json.as_bytes()).map(|replicas| states(&replicas).len())
         };
-        assert_eq!(
-            ["2", "1e300", "-1", "null"].map(read),
-            [Some(2), Some(1000), None, None]
-        );
+        assert_eq!(["2", "1e300", "-1", "null"].map(read), [Some(2), Some(1000), None, None]);
     }
 }

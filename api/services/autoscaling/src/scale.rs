@@ -34,17 +34,11 @@ impl Group {
         now_ms: u64,
     ) -> Result<(), ApiError> {
         let policy = self.enabled_policy(policy)?;
-        ensure!(
-            !self.is_suspended("AlarmNotification"),
-            "AlarmNotification is suspended"
-        );
+        ensure!(!self.is_suspended("AlarmNotification"), "AlarmNotification is suspended");
         if is_simple(&policy.definition) {
             self.check_cooldown(now_ms)?;
         }
-        let actor = format!(
-            "a monitor alarm {} in state {} triggered",
-            breach.alarm, breach.state
-        );
+        let actor = format!("a monitor alarm {} in state {} triggered", breach.alarm, breach.state);
         self.run(&policy, breach, &actor, now_ms)
     }
 
@@ -54,10 +48,7 @@ impl Group {
     /// `ValidationError`; `ScalingActivityInProgress` during a cooldown that is to be honored.
     pub fn execute(&mut self, input: &ExecutePolicyInput, now_ms: u64) -> Result<(), ApiError> {
         let policy = self.enabled_policy(&input.policy_name)?;
-        ensure!(
-            policy.alarm_names().is_empty(),
-            "Target tracking policies cannot be executed"
-        );
+        ensure!(policy.alarm_names().is_empty(), "Target tracking policies cannot be executed");
         let has_steps = !is_simple(&policy.definition);
         ensure!(
             [input.metric_value, input.breach_threshold].map(|own| own.is_some()) == [has_steps; 2],
@@ -82,19 +73,10 @@ impl Group {
     pub fn request_capacity(&mut self, desired: u32, now_ms: u64) -> Result<(), ApiError> {
         let (min, max) = (self.min, self.max);
         let value = format!("New SetDesiredCapacity value {desired}");
-        ensure!(
-            desired <= max,
-            "{value} is above max value {max} for the AutoScalingGroup."
-        );
-        ensure!(
-            desired >= min,
-            "{value} is below min value {min} for the AutoScalingGroup."
-        );
-        if self.set_desired(
-            desired,
-            "a user request explicitly set group desired capacity",
-            now_ms,
-        ) {
+        ensure!(desired <= max, "{value} is above max value {max} for the AutoScalingGroup.");
+        ensure!(desired >= min, "{value} is below min value {min} for the AutoScalingGroup.");
+        if self.set_desired(desired, "a user request explicitly set group desired capacity", now_ms)
+        {
             self.cooldown_end_ms = cooldown_end(now_ms, self.cooldown);
         }
         Ok(())
@@ -141,22 +123,13 @@ impl Group {
         now_ms: u64,
     ) -> Result<u32, ApiError> {
         let (own, desired) = (&policy.definition, self.desired);
-        let newest = breach
-            .values
-            .last()
-            .ok_or_else(|| invalid("The alarm has no metric value"))?;
-        let warmup = own
-            .estimated_instance_warmup
-            .or(self.warmup)
-            .unwrap_or(self.cooldown);
-        let in_service = self
-            .instances
-            .values()
-            .filter(|own| own.state == State::InService);
+        let newest =
+            breach.values.last().ok_or_else(|| invalid("The alarm has no metric value"))?;
+        let warmup = own.estimated_instance_warmup.or(self.warmup).unwrap_or(self.cooldown);
+        let in_service = self.instances.values().filter(|own| own.state == State::InService);
         let starts = in_service.filter_map(|own| own.in_service_ms);
-        let warm = starts
-            .filter(|&start| warmup == 0 || after(start, warmup) <= now_ms)
-            .count() as u32;
+        let warm =
+            starts.filter(|&start| warmup == 0 || after(start, warmup) <= now_ms).count() as u32;
         let wanted = if let Some(tracking) = &own.target_tracking_configuration {
             let needed = |workers: u32| {
                 (f64::from(workers.max(1)) * newest / tracking.target_value).ceil() as u32
@@ -181,13 +154,8 @@ impl Group {
 
     /// Notes what one target-tracking policy needs, and returns the most that any of them needs.
     fn agree_on_scale_in(&mut self, name: &str, needed: u32, firing: &[String]) -> u32 {
-        self.policies
-            .entry(name.into())
-            .and_modify(|own| own.needed = Some(needed));
-        let enabled = self
-            .policies
-            .values()
-            .filter(|own| own.definition.enabled != Some(false));
+        self.policies.entry(name.into()).and_modify(|own| own.needed = Some(needed));
+        let enabled = self.policies.values().filter(|own| own.definition.enabled != Some(false));
         let needs = enabled.map(|policy| match &policy.alarm_names()[..] {
             [] => 0,
             [high] if !firing.contains(high) => 0,
@@ -219,9 +187,7 @@ fn step_for(policy: &PutScalingPolicyInput, breach: Breach<'_>) -> Result<i32, A
         Some("Maximum") => values.fold(f64::NEG_INFINITY, f64::max),
         _ => values.sum::<f64>() / breach.values.len() as f64,
     };
-    let (delta, steps) = (value - breach.threshold, || {
-        policy.step_adjustments.iter().flatten()
-    });
+    let (delta, steps) = (value - breach.threshold, || policy.step_adjustments.iter().flatten());
     let above = steps().find(|step| delta >= step.bounds().0.max(0.0) && delta < step.bounds().1);
     let below = steps().find(|step| delta <= step.bounds().1.min(0.0) && delta > step.bounds().0);
     let amount = above.or(below).map(|step| step.scaling_adjustment);
@@ -231,11 +197,7 @@ fn step_for(policy: &PutScalingPolicyInput, breach: Breach<'_>) -> Result<i32, A
 /// Percentages round toward zero, but change the capacity by at least one.
 fn adjust(policy: &PutScalingPolicyInput, capacity: u32, amount: i32) -> u32 {
     let (capacity, amount) = (i64::from(capacity), i64::from(amount));
-    let least = policy
-        .min_adjustment_magnitude
-        .or(policy.min_adjustment_step)
-        .unwrap_or(1)
-        .max(1);
+    let least = policy.min_adjustment_magnitude.or(policy.min_adjustment_step).unwrap_or(1).max(1);
     let adjusted = match policy.adjustment_type.as_deref() {
         Some(EXACT) => amount,
         Some(PERCENT) => {

@@ -25,31 +25,19 @@ impl Group {
     ) -> Result<(), ApiError> {
         let name = &input.scheduled_action_name;
         check_name(name)?;
-        let sizes = Sizes {
-            min: input.min_size,
-            max: input.max_size,
-            desired: input.desired_capacity,
-        };
-        ensure!(
-            sizes != Sizes::default(),
-            "MinSize, MaxSize or DesiredCapacity is required"
-        );
+        let sizes =
+            Sizes { min: input.min_size, max: input.max_size, desired: input.desired_capacity };
+        ensure!(sizes != Sizes::default(), "MinSize, MaxSize or DesiredCapacity is required");
         sizes.bounds(0, SIZE_MAX)?;
         let mut new = Schedule {
-            id: self
-                .schedules
-                .remove(name)
-                .map_or_else(|| self.next_id(), |old| old.id),
+            id: self.schedules.remove(name).map_or_else(|| self.next_id(), |old| old.id),
             sizes,
             next_ms: 0,
             end_ms: input.end_time.map(Timestamp::as_millis),
             recurrence: input.recurrence.clone(),
             zone: input.time_zone.clone(),
         };
-        ensure!(
-            new.zone().is_some(),
-            "TimeZone must be an IANA name, such as Europe/Paris"
-        );
+        ensure!(new.zone().is_some(), "TimeZone must be an IANA name, such as Europe/Paris");
         let is_valid = new.recurrence.is_none() || new.after(LATE_MS).is_some();
         ensure!(
             is_valid,
@@ -110,9 +98,7 @@ impl Schedule {
 
     fn cron(&self) -> Option<Cron> {
         let text = self.recurrence.as_ref().filter(|text| text.is_ascii());
-        text.filter(|text| text.split_whitespace().count() == 5)?
-            .parse()
-            .ok()
+        text.filter(|text| text.split_whitespace().count() == 5)?.parse().ok()
     }
 
     fn zone(&self) -> Option<Tz> {

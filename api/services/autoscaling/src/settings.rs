@@ -74,37 +74,22 @@ impl Group {
             let name = template.remove("LaunchTemplateName").unwrap_or_default();
             self.template_version = template.remove("Version").unwrap_or("$Default".into());
             one_of("Version", &self.template_version, &["$Default", "$Latest", "1"])?;
-            ensure!(
-                template.is_empty(),
-                "Use LaunchTemplateName: templates have no ids"
-            );
+            ensure!(template.is_empty(), "Use LaunchTemplateName: templates have no ids");
             let is_kept = self.template.is_empty() || self.template == name;
-            ensure!(
-                is_kept,
-                "The launch template cannot be changed: create another group"
-            );
+            ensure!(is_kept, "The launch template cannot be changed: create another group");
             self.template = name;
         }
         ensure!(!self.template.is_empty(), "LaunchTemplateName is required");
         if let Some(seconds) = new.default_instance_warmup {
-            ensure!(
-                seconds >= -1,
-                "DefaultInstanceWarmup must be at least 0, or -1 to remove it"
-            );
+            ensure!(seconds >= -1, "DefaultInstanceWarmup must be at least 0, or -1 to remove it");
             self.warmup = seconds.try_into().ok();
         }
         self.cooldown = new.default_cooldown.unwrap_or(self.cooldown);
         self.grace_period = new.health_check_grace_period.unwrap_or(self.grace_period);
-        self.protects_new = new
-            .new_instances_protected_from_scale_in
-            .unwrap_or(self.protects_new);
+        self.protects_new = new.new_instances_protected_from_scale_in.unwrap_or(self.protects_new);
         self.zones = new.availability_zones.unwrap_or(self.zones.clone());
         self.subnets = new.subnets.unwrap_or(self.subnets.clone());
-        let sizes = Sizes {
-            min: new.min_size,
-            max: new.max_size,
-            desired: new.desired_capacity,
-        };
+        let sizes = Sizes { min: new.min_size, max: new.max_size, desired: new.desired_capacity };
         self.resize(sizes, "a user request", now_ms)
     }
 
@@ -115,18 +100,10 @@ impl Group {
     pub fn tag(&mut self, tag: &Tag) -> Result<(), ApiError> {
         let kind = tag.resource_type.as_deref().unwrap_or(RESOURCE_TYPE);
         one_of("ResourceType", kind, &[RESOURCE_TYPE])?;
-        one_of(
-            "ResourceId",
-            tag.resource_id.as_ref().unwrap_or(&self.name),
-            &[&self.name],
-        )?;
-        ensure!(
-            !tag.key.starts_with("aws:"),
-            "Tag keys starting with aws: are reserved"
-        );
+        one_of("ResourceId", tag.resource_id.as_ref().unwrap_or(&self.name), &[&self.name])?;
+        ensure!(!tag.key.starts_with("aws:"), "Tag keys starting with aws: are reserved");
         let value = tag.value.clone().unwrap_or_default();
-        self.tags
-            .insert(tag.key.clone(), (value, tag.propagate_at_launch.unwrap_or(true)));
+        self.tags.insert(tag.key.clone(), (value, tag.propagate_at_launch.unwrap_or(true)));
         Ok(())
     }
 
@@ -136,17 +113,11 @@ impl Group {
     /// `ValidationError` if it is unknown, or if it is too late to protect it.
     pub fn protect(&mut self, id: &str, is_protected: bool) -> Result<(), ApiError> {
         let name = &self.name;
-        let unknown = || {
-            invalid(format!(
-                "The instance {id} is not part of Auto Scaling group {name}."
-            ))
-        };
+        let unknown =
+            || invalid(format!("The instance {id} is not part of Auto Scaling group {name}."));
         let instance = self.instances.get_mut(id).ok_or_else(unknown)?;
         let is_late = is_protected && instance.state == State::Terminating;
-        ensure!(
-            !is_late,
-            "The instance {id} is not in InService or EnteringStandby or Standby."
-        );
+        ensure!(!is_late, "The instance {id} is not in InService or EnteringStandby or Standby.");
         instance.is_protected = is_protected;
         Ok(())
     }
@@ -163,9 +134,7 @@ impl Group {
         }
         (self.min, self.max, self.protects_new, self.is_deleting) = (0, 0, false, true);
         self.set_desired(0, "a user request deleted the AutoScalingGroup", now_ms);
-        self.instances
-            .values_mut()
-            .for_each(|own| own.is_protected = false);
+        self.instances.values_mut().for_each(|own| own.is_protected = false);
         self.suspended.clear();
         self.schedules.clear();
         self.policies.clear();
@@ -180,11 +149,7 @@ impl Group {
         at_most(self.topics.len(), 10, "topics per group")?;
         let policies = Vec::from_iter(self.policies.values().map(|own| &own.definition));
         let settings = json!([policies, self.schedules, self.tags, self.zones]);
-        at_most(
-            settings.to_string().len(),
-            SETTINGS_BYTES_MAX,
-            "bytes of settings per group",
-        )
+        at_most(settings.to_string().len(), SETTINGS_BYTES_MAX, "bytes of settings per group")
     }
 }
 
@@ -199,10 +164,9 @@ pub fn chosen(
 ) -> Result<Vec<String>, ApiError> {
     match given.unwrap_or_default() {
         [] => Ok(known.iter().map(ToString::to_string).collect()),
-        names => names
-            .iter()
-            .map(|name| one_of(member, name, known).map(|()| name.clone()))
-            .collect(),
+        names => {
+            names.iter().map(|name| one_of(member, name, known).map(|()| name.clone())).collect()
+        }
     }
 }
 

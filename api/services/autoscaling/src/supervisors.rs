@@ -51,18 +51,14 @@ impl Supervisors {
         own.capacity = heartbeat.capacity as usize;
         let reported = heartbeat.workers.iter().flatten();
         let known = reported.filter(|worker| assigned.contains_key(&worker.instance_id));
-        own.workers = known
-            .map(|worker| (worker.instance_id.clone(), worker.ready))
-            .collect();
+        own.workers = known.map(|worker| (worker.instance_id.clone(), worker.ready)).collect();
         if now_ms.abs_diff(own.renewed_ms) >= RENEWAL_MS {
             own.renewed_ms = now_ms;
         }
         if own.capacity == 0 && own.workers.is_empty() {
             self.0.remove(id);
         }
-        let wanted = assigned
-            .into_iter()
-            .filter(|(_, state)| *state != State::Terminating);
+        let wanted = assigned.into_iter().filter(|(_, state)| *state != State::Terminating);
         Ok(wanted.map(|(id, _)| id.clone()).collect())
     }
 
@@ -81,21 +77,15 @@ impl Supervisors {
                 instances.insert(id.clone(), state);
             }
         }
-        Observed {
-            instances,
-            stops_by_id: true,
-        }
+        Observed { instances, stops_by_id: true }
     }
 
     /// Adds pending instances up to `capacity`, each at the supervisor that has the fewest. Returns
     /// whether the supervisors had room for all.
     pub fn launch(&self, group: &mut Group, capacity: u32) -> bool {
         let load = |id| instances_of(group, id).filter(|(_, state)| *state != State::Terminating);
-        let mut loads = Vec::from_iter(
-            self.0
-                .iter()
-                .map(|(id, own)| (load(id).count(), id, own.capacity)),
-        );
+        let mut loads =
+            Vec::from_iter(self.0.iter().map(|(id, own)| (load(id).count(), id, own.capacity)));
         let active: usize = loads.iter().map(|(load, ..)| load).sum();
         // Instances that are slow to stop must not let the record grow without limit.
         let room = (2 * SIZE_MAX as usize).saturating_sub(group.instances.len());
@@ -111,9 +101,7 @@ impl Supervisors {
                 in_service_ms: None,
                 is_protected: group.protects_new,
             };
-            group
-                .instances
-                .insert(format!("i-{supervisor}{:08x}", group.serial as u32), instance);
+            group.instances.insert(format!("i-{supervisor}{:08x}", group.serial as u32), instance);
         }
         true
     }
@@ -124,8 +112,5 @@ fn instances_of<'a>(
     supervisor: &str,
 ) -> impl Iterator<Item = (&'a String, State)> + use<'a> {
     let ids = format!("i-{supervisor}00000000")..=format!("i-{supervisor}ffffffff");
-    group
-        .instances
-        .range(ids)
-        .map(|(id, instance)| (id, instance.state))
+    group.instances.range(ids).map(|(id, instance)| (id, instance.state))
 }

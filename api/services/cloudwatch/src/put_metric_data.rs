@@ -184,15 +184,11 @@ impl Datum {
         let values = self.values.as_deref().unwrap_or_default();
         let counts = self.counts.as_deref().unwrap_or_default();
         if !counts.is_empty() && counts.len() != values.len() {
-            return Err(errors::invalid(
-                of("Counts"),
-                format_args!("of {} items", counts.len()),
-            ));
+            return Err(errors::invalid(of("Counts"), format_args!("of {} items", counts.len())));
         }
         let counted = |(at, value): (usize, &Number)| {
-            let times = counts
-                .get(at)
-                .map_or(Ok(1.0), |n| number(Some(*n), 0.0, path, "Counts"))?;
+            let times =
+                counts.get(at).map_or(Ok(1.0), |n| number(Some(*n), 0.0, path, "Counts"))?;
             Ok((number(Some(*value), -MAGNITUDE_MAX, path, "Values")?, times))
         };
         match (self.value, &self.statistic_values, values.len()) {
@@ -200,10 +196,9 @@ impl Datum {
             (Some(_), None, 1..) => both("Value", "Values"),
             (None, Some(_), 1..) => both("Values", "StatisticValues"),
             (None, Some(statistics), 0) => statistics.check(&of("StatisticValues")),
-            (value, None, 0) => Ok(Samples::Values(vec![(
-                number(value, -MAGNITUDE_MAX, path, "Value")?,
-                1.0,
-            )])),
+            (value, None, 0) => {
+                Ok(Samples::Values(vec![(number(value, -MAGNITUDE_MAX, path, "Value")?, 1.0)]))
+            }
             (None, None, ..=VALUES_MAX) => {
                 let values: Result<_, _> = values.iter().enumerate().map(counted).collect();
                 values.map(Samples::Values)
@@ -230,11 +225,8 @@ fn dimensions(list: Vec<Dimension>, path: &str) -> Result<BTreeMap<String, Strin
     let mut dimensions = BTreeMap::new();
     for (at, dimension) in (1..).zip(list) {
         let key = name(dimension.name, NAME_MAX, format_args!("{path}.member.{at}.Name"))?;
-        let value = name(
-            dimension.value,
-            DIMENSION_VALUE_MAX,
-            format_args!("{path}.member.{at}.Value"),
-        )?;
+        let value =
+            name(dimension.value, DIMENSION_VALUE_MAX, format_args!("{path}.member.{at}.Value"))?;
         if dimensions.insert(key, value).is_some() {
             let message = format!("The collection {path} must not have a name twice.");
             return Err(ApiError::new(&errors::INVALID_PARAMETER_VALUE, message));
@@ -278,9 +270,7 @@ mod tests {
         let caller = Caller::of(&Signature::of(None, None)).unwrap();
         let wire = serde_json::from_value(wire).unwrap();
         let input = Input::check(wire, &caller);
-        input
-            .map(|input| input.data.len())
-            .map_err(|error| error.message().to_owned())
+        input.map(|input| input.data.len()).map_err(|error| error.message().to_owned())
     }
 
     fn one(datum: serde_json::Value) -> Result<usize, String> {
@@ -291,21 +281,12 @@ mod tests {
     fn metrics_have_a_name_and_one_kind_of_value() {
         let statistics = json!({ "SampleCount": 2, "Sum": 3.5, "Minimum": 1, "Maximum": 2.5 });
         assert_eq!(one(json!({ "MetricName": "m", "Value": 1 })), Ok(1));
-        assert_eq!(
-            one(json!({ "MetricName": "m", "StatisticValues": statistics })),
-            Ok(1)
-        );
-        assert_eq!(
-            one(json!({ "MetricName": "m", "Values": [1, 2], "Counts": [3, 4] })),
-            Ok(1)
-        );
+        assert_eq!(one(json!({ "MetricName": "m", "StatisticValues": statistics })), Ok(1));
+        assert_eq!(one(json!({ "MetricName": "m", "Values": [1, 2], "Counts": [3, 4] })), Ok(1));
         for (datum, member) in [
             (json!({ "Value": 1 }), "MetricName"),
             (json!({ "MetricName": "m" }), "Value"),
-            (
-                json!({ "MetricName": "m", "StatisticValues": {} }),
-                "StatisticValues.SampleCount",
-            ),
+            (json!({ "MetricName": "m", "StatisticValues": {} }), "StatisticValues.SampleCount"),
             (
                 json!({ "MetricName": "m", "Value": 1, "Dimensions": [{ "Name": "n" }] }),
                 "Dimensions.member.1.Value",

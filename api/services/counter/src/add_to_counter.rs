@@ -27,10 +27,7 @@ impl protocol::Input for Input {
     type Wire = Wire;
 
     fn check(wire: Wire, _: &Caller) -> Result<Input, ApiError> {
-        Ok(Input {
-            name: super::name(wire.counter_name)?,
-            by: wire.by,
-        })
+        Ok(Input { name: super::name(wire.counter_name)?, by: wire.by })
     }
 
     fn resource<'a>(&'a self, caller: &'a Caller) -> Option<Arn<'a>> {

@@ -41,10 +41,5 @@ fn name(name: Option<String>) -> Result<String, ApiError> {
 }
 
 fn arn<'a>(name: &'a str, caller: &'a Caller) -> Arn<'a> {
-    Arn::new(
-        SERVICE.signing_name,
-        caller.region.as_str(),
-        caller.account.as_str(),
-        name,
-    )
+    Arn::new(SERVICE.signing_name, caller.region.as_str(), caller.account.as_str(), name)
 }

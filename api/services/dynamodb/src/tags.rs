@@ -12,9 +12,7 @@ pub use api_wire::tags::Tags;
 /// The most tags that a table can have.
 pub const TAGS_MAX: u32 = 50;
 const RULES: &[Pass] = &[&[
-    (Rule::DistinctKeys, |_| {
-        invalid_parameters("Duplicate tag keys are not allowed")
-    }),
+    (Rule::DistinctKeys, |_| invalid_parameters("Duplicate tag keys are not allowed")),
     (Rule::CountMax(TAGS_MAX as usize), |_| too_many()),
     (Rule::KeyLengthMax(KEY_LENGTH_MAX), bad_length),
     (Rule::ValueLengthMax(VALUE_LENGTH_MAX), bad_length),
@@ -25,11 +23,7 @@ pub(crate) fn check(tags: Vec<Tag>) -> Result<Tags, ApiError> {
 }
 
 fn bad_length(Broken { key, .. }: Broken<'_>) -> ApiError {
-    violation(
-        key,
-        "tags.member.key",
-        "have 1 to 128 characters, and its value at most 256",
-    )
+    violation(key, "tags.member.key", "have 1 to 128 characters, and its value at most 256")
 }
 
 /// The table would have too many tags.

@@ -58,11 +58,7 @@ impl Reason {
     /// The error itself, if it concerns the whole request and not just one write.
     pub fn of(outcome: Result<(), &ApiError>) -> Result<Reason, ApiError> {
         let Err(error) = outcome else {
-            return Ok(Reason {
-                code: "None",
-                message: None,
-                item: None,
-            });
+            return Ok(Reason { code: "None", message: None, item: None });
         };
         let code = if error.is(&errors::CONDITIONAL_CHECK_FAILED) {
             "ConditionalCheckFailed"
@@ -72,10 +68,6 @@ impl Reason {
             return Err(error.clone());
         };
         let item = error.members().and_then(|members| members.get("Item"));
-        Ok(Reason {
-            code,
-            message: Some(error.message().to_owned()),
-            item: item.cloned(),
-        })
+        Ok(Reason { code, message: Some(error.message().to_owned()), item: item.cloned() })
     }
 }

@@ -52,9 +52,7 @@ impl Settings {
         id: u128,
     ) -> String {
         let zone = bucket.time_zone.as_ref().and_then(|zone| zone.parse().ok());
-        let time = utc(arrival_ms)
-            .with_timezone(&zone.unwrap_or(Tz::UTC))
-            .naive_local();
+        let time = utc(arrival_ms).with_timezone(&zone.unwrap_or(Tz::UTC)).naive_local();
         let template = bucket.template(contents);
         // Prefixes and labels were evaluated once when they were made, so this cannot fail.
         let prefix = evaluate(&template, time, id).unwrap_or_default();
@@ -82,11 +80,7 @@ impl Bucket {
             return Ok(String::new());
         }
         self.label(|namespace, name| {
-            let keys = if namespace == FROM_QUERY {
-                from_query
-            } else {
-                from_function
-            };
+            let keys = if namespace == FROM_QUERY { from_query } else { from_function };
             keys.get(name).map(String::as_str)
         })
     }
@@ -94,10 +88,7 @@ impl Bucket {
     /// The names of the prefix's partition keys in one namespace.
     pub fn key_names(&self, namespace: &str) -> Vec<&str> {
         let expressions = self.prefix.split("!{").skip(1).filter_map(expression);
-        expressions
-            .filter(|(own, ..)| *own == namespace)
-            .map(|(_, name, _)| name)
-            .collect()
+        expressions.filter(|(own, ..)| *own == namespace).map(|(_, name, _)| name).collect()
     }
 
     pub(crate) fn has_keys(&self) -> bool {
@@ -116,9 +107,7 @@ impl Bucket {
             format!("ErrorOutputPrefix must contain at least one occurrence of {ERROR_TYPE}"),
         )?;
         ensure(
-            self.extension
-                .as_ref()
-                .is_none_or(|own| own.len() <= EXTENSION_BYTES_MAX),
+            self.extension.as_ref().is_none_or(|own| own.len() <= EXTENSION_BYTES_MAX),
             format!("FileExtension must have at most {EXTENSION_BYTES_MAX} bytes."),
         )?;
         let label = self.label(|_, _| Some("key"));
@@ -126,9 +115,7 @@ impl Bucket {
         try_out(&self.template(Contents::Errors("processing-failed")))
             .map_err(|reason| invalid(format!("Invalid ErrorOutputPrefix. {reason}")))?;
         ensure(
-            self.time_zone
-                .as_ref()
-                .is_none_or(|zone| zone.parse::<Tz>().is_ok()),
+            self.time_zone.as_ref().is_none_or(|zone| zone.parse::<Tz>().is_ok()),
             "CustomTimeZone must be the name of a time zone, such as Asia/Tokyo.",
         )
     }
@@ -137,9 +124,9 @@ impl Bucket {
         let label = expand(&self.prefix, |namespace, name| match namespace {
             FROM_QUERY | FROM_FUNCTION => match key(namespace, name) {
                 None | Some("") => Err(format!("The partition key {name} is missing or empty.")),
-                Some(value) if value.len() > PREFIX_BYTES_MAX || value.contains("!{") => Err(
-                    format!("The partition key {name} is too long or contains an expression."),
-                ),
+                Some(value) if value.len() > PREFIX_BYTES_MAX || value.contains("!{") => {
+                    Err(format!("The partition key {name} is too long or contains an expression."))
+                }
                 Some(value) => Ok(value.to_owned()),
             },
             _ => Ok(format!("!{{{namespace}:{name}}}")),
@@ -171,13 +158,9 @@ fn try_out(template: &str) -> Result<(), String> {
     } else if directories
         .any(|name| matches!(name, "" | "." | "..") || name.len() > DIRECTORY_BYTES_MAX)
     {
-        Err(format!(
-            "A directory is empty, '.', '..' or longer than {DIRECTORY_BYTES_MAX} bytes."
-        ))
+        Err(format!("A directory is empty, '.', '..' or longer than {DIRECTORY_BYTES_MAX} bytes."))
     } else if tail.len() > TAIL_BYTES_MAX {
-        Err(format!(
-            "The prefix has more than {TAIL_BYTES_MAX} bytes after its last slash."
-        ))
+        Err(format!("The prefix has more than {TAIL_BYTES_MAX} bytes after its last slash."))
     } else if format!("/{prefix}").contains("/.uploads/") || prefix.contains(".versions/") {
         Err("The directories .uploads and *.versions are reserved.".to_owned())
     } else if prefix.contains(|c: char| c.is_control() || c == '\\') {
@@ -193,14 +176,10 @@ fn evaluate(template: &str, time: NaiveDateTime, mut seed: u128) -> Result<Strin
             .ok_or_else(|| format!("The time pattern '{pattern}' is not supported.")),
         ("firehose", "random-string") => {
             // A step of PCG's linear congruential generator. The top 44 bits are 11 characters.
-            seed = seed
-                .wrapping_add(1)
-                .wrapping_mul(0x2360_ed05_1fc6_5da4_4385_df64_9fcc_f645);
+            seed = seed.wrapping_add(1).wrapping_mul(0x2360_ed05_1fc6_5da4_4385_df64_9fcc_f645);
             Ok(format!("{:011x}", seed >> 84))
         }
-        _ => Err(format!(
-            "The expression !{{{namespace}:{value}}} is not allowed here."
-        )),
+        _ => Err(format!("The expression !{{{namespace}:{value}}} is not allowed here.")),
     })
 }
 
@@ -280,26 +259,15 @@ mod tests {
 
     /// Sunday, 2026-12-27T20:04:05.678Z.
     const ARRIVAL_MS: u64 = 1_798_401_845_678;
-    const RECORDS: Contents<'_> = Contents::Records {
-        partition: "",
-        extension: ".gz",
-    };
+    const RECORDS: Contents<'_> = Contents::Records { partition: "", extension: ".gz" };
 
     fn bucket(prefix: &str, error_prefix: &str) -> Bucket {
-        Bucket {
-            prefix: prefix.into(),
-            error_prefix: error_prefix.into(),
-            ..Bucket::default()
-        }
+        Bucket { prefix: prefix.into(), error_prefix: error_prefix.into(), ..Bucket::default() }
     }
 
     fn key(bucket: &Bucket, contents: Contents<'_>) -> String {
         bucket.check().unwrap();
-        let settings = Settings {
-            name: "orders".into(),
-            version: 2,
-            ..Settings::default()
-        };
+        let settings = Settings { name: "orders".into(), version: 2, ..Settings::default() };
         settings.object_key(bucket, contents, ARRIVAL_MS, 7)
     }
 
@@ -328,10 +296,7 @@ mod tests {
             ("e/", "e/failed/2026/12/27/20/"),
             ("!{timestamp:yy}/!{firehose:error-output-type}/", "26/failed/"),
         ] {
-            assert_eq!(
-                prefix(&bucket("a/", errors), Contents::Errors("failed")),
-                expected
-            );
+            assert_eq!(prefix(&bucket("a/", errors), Contents::Errors("failed")), expected);
         }
     }
 
@@ -358,12 +323,7 @@ mod tests {
 
     #[test]
     fn malformed_prefixes_are_rejected() {
-        let times = [
-            "!{timestamp:}",
-            "!{timestamp:'a}",
-            "!{timestamp:b}",
-            "!{timestamp:/../}",
-        ];
+        let times = ["!{timestamp:}", "!{timestamp:'a}", "!{timestamp:b}", "!{timestamp:/../}"];
         for bad in times.into_iter().chain(["!{", "!{a:b}", ERROR_TYPE, "/a", "a//"]) {
             assert!(bucket(bad, "e/").check().is_err(), "{bad}");
         }
@@ -375,15 +335,10 @@ mod tests {
         own.extension = Some("x".repeat(EXTENSION_BYTES_MAX));
         let label = |bytes| own.partition(&[("a".into(), "a".repeat(bytes))].into(), &[].into());
         assert!(label(TAIL_BYTES_MAX + 1).is_err());
-        let contents = Contents::Records {
-            partition: &label(TAIL_BYTES_MAX).unwrap(),
-            extension: "",
-        };
-        let settings = Settings {
-            name: "n".repeat(64),
-            version: u32::MAX.into(),
-            ..Settings::default()
-        };
+        let contents =
+            Contents::Records { partition: &label(TAIL_BYTES_MAX).unwrap(), extension: "" };
+        let settings =
+            Settings { name: "n".repeat(64), version: u32::MAX.into(), ..Settings::default() };
         assert!(settings.object_key(&own, contents, ARRIVAL_MS, 7).len() <= 255);
     }
 
@@ -391,10 +346,7 @@ mod tests {
     fn a_record_cannot_leave_its_prefix() {
         let own = bucket("p/!{partitionKeyFromQuery:a}/!{timestamp:yyyy}/", "e/");
         let label = |value: &str| own.partition(&[("a".into(), value.into())].into(), &[].into());
-        let contents = Contents::Records {
-            partition: &label("x/é").unwrap(),
-            extension: "",
-        };
+        let contents = Contents::Records { partition: &label("x/é").unwrap(), extension: "" };
         assert_eq!(prefix(&bucket("changed/", ""), contents), "p/x/é/2026/");
         for bad in [
             "",

@@ -10,6 +10,5 @@ pub(crate) fn is_tag_key(text: &str) -> bool {
 
 pub(crate) fn is_tag_value(text: &str) -> bool {
     let is_space = |c: char| c.is_whitespace() && !c.is_control();
-    text.chars()
-        .all(|c| c.is_alphanumeric() || is_space(c) || "_.:/=+-@%".contains(c))
+    text.chars().all(|c| c.is_alphanumeric() || is_space(c) || "_.:/=+-@%".contains(c))
 }

@@ -49,13 +49,7 @@ mod tests {
             let id = access_key_id(TEMPORARY, account, u64::MAX);
             assert_eq!((id.len(), account_of(&id).as_deref()), (20, Some(account)));
         }
-        for other in [
-            "",
-            "AKIé",
-            "AKIAAAAA",
-            "AIDAAAAAAAAAAAAAAAAA",
-            "AKIA7777777777777777",
-        ] {
+        for other in ["", "AKIé", "AKIAAAAA", "AIDAAAAAAAAAAAAAAAAA", "AKIA7777777777777777"] {
             assert_eq!(account_of(other), None, "{other}");
         }
     }

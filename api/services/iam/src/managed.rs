@@ -33,9 +33,6 @@ pub fn policies() -> impl Iterator<Item = (&'static str, String)> {
     POLICIES.into_iter().map(|(name, actions)| {
         let actions = Vec::from_iter(actions.split(' '));
         let statement = json!({"Effect": "Allow", "Action": actions, "Resource": "*"});
-        (
-            name,
-            json!({"Version": "2012-10-17", "Statement": [statement]}).to_string(),
-        )
+        (name, json!({"Version": "2012-10-17", "Statement": [statement]}).to_string())
     })
 }

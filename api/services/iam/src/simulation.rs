@@ -54,9 +54,8 @@ struct BoundaryDetail {
 impl Evaluation {
     /// The result for a request, with Millrace's own members.
     pub fn new(request: &Request<'_>, found: Explanation<'_>) -> Evaluation {
-        let detail = |allowed_by_permissions_boundary| BoundaryDetail {
-            allowed_by_permissions_boundary,
-        };
+        let detail =
+            |allowed_by_permissions_boundary| BoundaryDetail { allowed_by_permissions_boundary };
         Evaluation {
             eval_action_name: request.action.to_owned(),
             eval_resource_name: request.resource.to_owned(),
@@ -82,18 +81,10 @@ impl Evaluation {
 
     /// Roughly its size in a reply.
     pub fn bytes(&self) -> usize {
-        let labels = self
-            .matched_statements
-            .iter()
-            .map(|one| one.sid.as_ref().map_or(0, String::len));
-        let names = self
-            .missing_context_values
-            .iter()
-            .chain([&self.eval_resource_name]);
-        labels
-            .chain(names.map(String::len))
-            .map(|bytes| MARKUP_BYTES + bytes)
-            .sum()
+        let labels =
+            self.matched_statements.iter().map(|one| one.sid.as_ref().map_or(0, String::len));
+        let names = self.missing_context_values.iter().chain([&self.eval_resource_name]);
+        labels.chain(names.map(String::len)).map(|bytes| MARKUP_BYTES + bytes).sum()
     }
 }
 
@@ -102,9 +93,7 @@ impl Statement {
     fn new(matched: &Matched<'_>) -> Statement {
         let (name, location) = (matched.policy, matched.location);
         let without_path = name.rsplit('/').next().unwrap_or(name);
-        let holder = ["user", "group", "role"]
-            .into_iter()
-            .find(|kind| name.starts_with(kind));
+        let holder = ["user", "group", "role"].into_iter().find(|kind| name.starts_with(kind));
         let (id, kind) = match (matched.source, Arn::parse(name)) {
             (Source::Resource | Source::Trust, _) => (name, "resource"),
             (_, Some(Arn { account: "aws", .. })) => (without_path, "aws-managed"),

@@ -98,9 +98,7 @@ impl Contents {
         let header = [&[VERSION][..], &salt].concat();
         let mut body = serde_json::to_vec(self).ok()?;
         let (cipher, nonce) = cipher(key, &header)?;
-        cipher
-            .seal_in_place_append_tag(nonce, Aad::from(access_key_id), &mut body)
-            .ok()?;
+        cipher.seal_in_place_append_tag(nonce, Aad::from(access_key_id), &mut body).ok()?;
         let token = STANDARD.encode([header, body].concat());
         (token.len() <= TOKEN_BYTES_MAX).then_some(token)
     }
@@ -120,10 +118,7 @@ pub fn open(key: &[u8], access_key_id: &str, token: &str) -> Option<Contents> {
 fn cipher(key: &[u8], header: &[u8]) -> Option<(LessSafeKey, Nonce)> {
     let derived = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, key), header);
     let key = UnboundKey::new(&AES_256_GCM, derived.as_ref()).ok()?;
-    Some((
-        LessSafeKey::new(key),
-        Nonce::assume_unique_for_key([0; NONCE_LEN]),
-    ))
+    Some((LessSafeKey::new(key), Nonce::assume_unique_for_key([0; NONCE_LEN])))
 }
 
 #[cfg(test)]
@@ -134,10 +129,7 @@ mod tests {
         Contents {
             secret: "s".repeat(40),
             root_id: "r".repeat(44),
-            session: Session {
-                policy: Some("p".repeat(policy_bytes)),
-                ..Session::default()
-            },
+            session: Session { policy: Some("p".repeat(policy_bytes)), ..Session::default() },
         }
     }
 

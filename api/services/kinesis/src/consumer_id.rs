@@ -122,11 +122,8 @@ mod tests {
 
     #[test]
     fn a_consumer_is_named_by_its_arn_or_by_its_stream_and_its_name() {
-        let consumer = ConsumerRef {
-            stream: stream("s"),
-            name: "c".to_owned(),
-            created_seconds: 7,
-        };
+        let consumer =
+            ConsumerRef { stream: stream("s"), name: "c".to_owned(), created_seconds: 7 };
         for (wire, arn) in [
             (json!({ "ConsumerARN": consumer }), consumer.to_string()),
             (
@@ -144,20 +141,15 @@ mod tests {
         }
         let other = json!({ "ConsumerARN": consumer, "ConsumerName": "d" });
         assert_eq!(named(other).unwrap_err(), errors::two_consumers_named());
-        for wire in [
-            json!({}),
-            json!({ "ConsumerName": "c" }),
-            json!({ "StreamARN": stream("s") }),
-        ] {
+        for wire in [json!({}), json!({ "ConsumerName": "c" }), json!({ "StreamARN": stream("s") })]
+        {
             assert_eq!(named(wire).unwrap_err(), errors::no_consumer_named());
         }
     }
 
     #[test]
     fn a_missing_consumer_is_named_as_the_request_names_it() {
-        let id = named(json!({ "ConsumerName": "c", "StreamARN": stream("s") }))
-            .unwrap()
-            .id;
+        let id = named(json!({ "ConsumerName": "c", "StreamARN": stream("s") })).unwrap().id;
         assert_eq!(
             id.not_found().to_string(),
             "ResourceNotFoundException: Consumer c under stream s under account 000000000000 not \

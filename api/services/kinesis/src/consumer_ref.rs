@@ -65,10 +65,7 @@ mod tests {
         let arn = format!("{stream}/consumer/con.1:1540591608");
         let consumer = ConsumerRef::read(&arn).unwrap();
         assert_eq!(consumer.to_string(), arn);
-        assert_eq!(
-            (consumer.name.as_str(), consumer.created_seconds),
-            ("con.1", 1_540_591_608)
-        );
+        assert_eq!((consumer.name.as_str(), consumer.created_seconds), ("con.1", 1_540_591_608));
         for other in [
             stream,
             &format!("{stream}/consumer/c"),

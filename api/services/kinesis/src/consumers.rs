@@ -50,9 +50,7 @@ impl DescribeStreamConsumerOutput {
             consumer_status: status,
             consumer_creation_timestamp: consumer.consumer_creation_timestamp,
         };
-        DescribeStreamConsumerOutput {
-            consumer_description,
-        }
+        DescribeStreamConsumerOutput { consumer_description }
     }
 }
 
@@ -112,10 +110,7 @@ impl ListStreamConsumersOutput {
     ) -> Result<Self, ApiError> {
         let name = |consumer: &Consumer| consumer.consumer_name.clone();
         let (consumers, next_token) = page.fill(consumers, name, now_ms)?;
-        Ok(ListStreamConsumersOutput {
-            consumers: Some(consumers),
-            next_token,
-        })
+        Ok(ListStreamConsumersOutput { consumers: Some(consumers), next_token })
     }
 }
 
@@ -131,10 +126,7 @@ mod tests {
     fn a_consumer_is_registered_for_a_stream() {
         let wire = json!({ "StreamARN": stream("s"), "ConsumerName": "c", "Tags": { "a": "b" } });
         let input: OnStream<RegisterStreamConsumerInput> = input(wire).unwrap();
-        assert_eq!(
-            (input.stream, input.request.consumer_name.as_str()),
-            (stream("s"), "c")
-        );
+        assert_eq!((input.stream, input.request.consumer_name.as_str()), (stream("s"), "c"));
         assert_eq!(input.request.tags.unwrap()["a"], "b");
         let message = rejection::<OnStream<RegisterStreamConsumerInput>>(json!({}));
         for text in ["null at 'consumerName'", "null at 'streamARN'"] {
@@ -165,11 +157,8 @@ mod tests {
 
     #[test]
     fn a_consumer_is_described_with_its_stream() {
-        let consumer = ConsumerRef {
-            stream: stream("s"),
-            name: "c".to_owned(),
-            created_seconds: 7,
-        };
+        let consumer =
+            ConsumerRef { stream: stream("s"), name: "c".to_owned(), created_seconds: 7 };
         let expected = json!({ "ConsumerDescription": {
             "ConsumerName": "c",
             "ConsumerARN": "arn:aws:kinesis:us-east-1:000000000000:stream/s/consumer/c:7",
@@ -182,11 +171,8 @@ mod tests {
     }
 
     fn consumer(name: &str) -> Consumer {
-        let consumer = ConsumerRef {
-            stream: stream("s"),
-            name: name.to_owned(),
-            created_seconds: 7,
-        };
+        let consumer =
+            ConsumerRef { stream: stream("s"), name: name.to_owned(), created_seconds: 7 };
         Consumer::new(consumer, ConsumerStatus::Active)
     }
 
@@ -205,10 +191,7 @@ mod tests {
         assert_eq!(output.consumers.unwrap(), [consumer("a")]);
         let token = output.next_token;
         let wire = json!({ "StreamARN": stream("s"), "NextToken": token });
-        assert_eq!(
-            input::<ListStreamConsumers>(wire).unwrap().page.after(),
-            Some(&"a".to_owned())
-        );
+        assert_eq!(input::<ListStreamConsumers>(wire).unwrap().page.after(), Some(&"a".to_owned()));
         let wire = json!({
             "StreamARN": stream("s"),
             "NextToken": token,

@@ -39,10 +39,7 @@ pub(super) fn input<I: Input>(wire: serde_json::Value) -> Result<I, ApiError> {
 
 /// An error's shape, followed by its message.
 pub(super) fn rejection<I: Input>(wire: serde_json::Value) -> String {
-    input::<I>(wire)
-        .err()
-        .map(|error| error.to_string())
-        .unwrap_or_default()
+    input::<I>(wire).err().map(|error| error.to_string()).unwrap_or_default()
 }
 
 /// SplitMix64. Seeds are fixed, so failures are reproducible.

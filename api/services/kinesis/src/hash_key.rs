@@ -70,14 +70,7 @@ mod tests {
         assert_eq!(HashKey::MAX.to_string(), greatest);
         assert_eq!(HashKey::read(greatest), Some(HashKey::MAX));
         assert_eq!(HashKey::read("0"), Some(HashKey::MIN));
-        for text in [
-            "",
-            "00",
-            "+1",
-            "-1",
-            "1e3",
-            "340282366920938463463374607431768211456",
-        ] {
+        for text in ["", "00", "+1", "-1", "1e3", "340282366920938463463374607431768211456"] {
             assert_eq!(HashKey::read(text), None, "{text}");
         }
     }

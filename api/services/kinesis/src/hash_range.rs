@@ -32,12 +32,7 @@ impl HashRange {
             true => HashKey::MAX,
             false => HashKey(first(range + 1).0 - 1),
         };
-        (0..count)
-            .map(|range| HashRange {
-                first: first(range),
-                last: last(range),
-            })
-            .collect()
+        (0..count).map(|range| HashRange { first: first(range), last: last(range) }).collect()
     }
 
     /// Whether a hash key is in it.
@@ -72,13 +67,7 @@ impl HashRange {
     /// key.
     pub(super) fn cut(&self, second: HashKey) -> (HashRange, HashRange) {
         let last = HashKey(second.0 - 1);
-        let (first, second) = (
-            HashRange { last, ..*self },
-            HashRange {
-                first: second,
-                ..*self
-            },
-        );
+        let (first, second) = (HashRange { last, ..*self }, HashRange { first: second, ..*self });
         (first, second)
     }
 
@@ -104,25 +93,16 @@ mod tests {
     #[test]
     fn hash_keys_are_divided_as_aws_does() {
         let third = 113_427_455_640_312_821_154_458_202_477_256_070_485;
-        let thirds = [
-            range(0, third - 1),
-            range(third, 2 * third - 1),
-            range(2 * third, u128::MAX),
-        ];
+        let thirds =
+            [range(0, third - 1), range(third, 2 * third - 1), range(2 * third, u128::MAX)];
         assert_eq!(HashRange::evenly(3), thirds);
         assert_eq!(HashRange::evenly(0), []);
         assert_eq!(HashRange::evenly(1), [range(0, u128::MAX)]);
-        assert_eq!(
-            HashRange::evenly(2),
-            [range(0, (1 << 127) - 1), range(1 << 127, u128::MAX)]
-        );
+        assert_eq!(HashRange::evenly(2), [range(0, (1 << 127) - 1), range(1 << 127, u128::MAX)]);
         for count in [4, 5, 7, 10, 256, 1000] {
             let ranges = HashRange::evenly(count);
             assert_eq!(ranges.len(), count);
-            assert_eq!(
-                (ranges[0].first, ranges[count - 1].last),
-                (HashKey::MIN, HashKey::MAX)
-            );
+            assert_eq!((ranges[0].first, ranges[count - 1].last), (HashKey::MIN, HashKey::MAX));
             assert!(ranges.is_sorted_by(HashRange::ends_before));
         }
     }

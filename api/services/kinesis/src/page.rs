@@ -23,10 +23,7 @@ impl Token {
         let content = list.open(token).ok();
         let read = |content: String| {
             let (issued, place) = content.split_once(' ')?;
-            Some(Token {
-                issued_ms: issued.parse().ok()?,
-                place: place.to_owned(),
-            })
+            Some(Token { issued_ms: issued.parse().ok()?, place: place.to_owned() })
         };
         content.and_then(read).ok_or_else(errors::invalid_next_token)
     }
@@ -68,12 +65,7 @@ impl<K: Display> Page<K> {
             let after = read(&token.place);
             after.ok_or_else(errors::invalid_next_token)
         });
-        Ok(Page {
-            list,
-            after: after.transpose()?,
-            token,
-            length: length as usize,
-        })
+        Ok(Page { list, after: after.transpose()?, token, length: length as usize })
     }
 
     /// The page that begins after `start`, if there is no token.

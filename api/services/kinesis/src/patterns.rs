@@ -62,36 +62,22 @@ mod tests {
         let consumer = &format!("{stream}/consumer/c:1");
         let queue = "arn:aws-cn:kinesis:cn-north-1:000000000000:queue/q";
         for (matches, good, bad) in [
-            (
-                is_stream_arn as fn(&str) -> bool,
-                vec![stream, consumer],
-                vec![queue, "s", ""],
-            ),
+            (is_stream_arn as fn(&str) -> bool, vec![stream, consumer], vec![queue, "s", ""]),
             (is_consumer_arn, vec![consumer], vec![stream, queue]),
-            (
-                is_resource_arn,
-                vec![stream, consumer, queue],
-                vec!["arn:aws:sqs:r:000000000000:q"],
-            ),
+            (is_resource_arn, vec![stream, consumer, queue], vec!["arn:aws:sqs:r:000000000000:q"]),
         ] {
             assert!(good.iter().all(|arn| matches(arn)), "{good:?}");
             assert!(!bad.iter().any(|arn| matches(arn)), "{bad:?}");
         }
         assert!(!is_stream_arn("arn:aws:kinesis:us-east-1:1:stream/s"));
         assert!(!is_stream_arn("arn:aws:kinesis:us-east-1:000000000000:stream/"));
-        assert!(!is_stream_arn(
-            "arn:aws:kinesis:us-east-1:000000000000:stream/a b"
-        ));
+        assert!(!is_stream_arn("arn:aws:kinesis:us-east-1:000000000000:stream/a b"));
     }
 
     #[test]
     fn numbers_have_no_leading_zero() {
         assert!(["0", "1", &"9".repeat(39)].iter().all(|text| is_hash_key(text)));
-        assert!(
-            !["", "01", "-1", "1 ", &"9".repeat(40)]
-                .iter()
-                .any(|text| is_hash_key(text))
-        );
+        assert!(!["", "01", "-1", "1 ", &"9".repeat(40)].iter().any(|text| is_hash_key(text)));
         assert!(is_sequence_number(&"9".repeat(129)));
     }
 }

@@ -28,9 +28,7 @@ fn is_policy(text: &str) -> bool {
 impl From<Option<String>> for GetResourcePolicyOutput {
     /// Without a policy, AWS answers an empty object.
     fn from(policy: Option<String>) -> GetResourcePolicyOutput {
-        GetResourcePolicyOutput {
-            policy: policy.unwrap_or_else(|| "{}".to_owned()),
-        }
+        GetResourcePolicyOutput { policy: policy.unwrap_or_else(|| "{}".to_owned()) }
     }
 }
 
@@ -47,10 +45,7 @@ mod tests {
         let put = |policy: &str| json!({ "ResourceARN": stream("s"), "Policy": policy });
         let policy = r#"{ "Statement": [{ "Effect": "Allow", "Principal": "*", "Action": "*" }] }"#;
         assert_eq!(
-            input::<OnResource<PutResourcePolicyInput>>(put(policy))
-                .unwrap()
-                .request
-                .policy,
+            input::<OnResource<PutResourcePolicyInput>>(put(policy)).unwrap().request.policy,
             policy
         );
         let long = format!("{policy}{}", " ".repeat(BYTES_MAX));

@@ -103,9 +103,9 @@ impl PutRecord {
     /// `InvalidArgumentException`.
     pub fn check_order(&self, now_ms: u64) -> Result<(), ApiError> {
         match self.after {
-            Some(after) if after.arrived_seconds > now_ms / 1000 => Err(
-                errors::invalid_number_for_ordering(&after.to_string(), &self.stream),
-            ),
+            Some(after) if after.arrived_seconds > now_ms / 1000 => {
+                Err(errors::invalid_number_for_ordering(&after.to_string(), &self.stream))
+            }
             _ => Ok(()),
         }
     }
@@ -132,11 +132,7 @@ impl FromRequest for PutRecords {
         if records.iter().map(Entry::bytes).sum::<usize>() > BYTES_MAX {
             return Err(errors::records_too_large(BYTES_MAX));
         }
-        Ok(PutRecords {
-            stream,
-            records,
-            dry_run: request.dry_run.unwrap_or(false),
-        })
+        Ok(PutRecords { stream, records, dry_run: request.dry_run.unwrap_or(false) })
     }
 
     fn arn<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -339,10 +335,9 @@ mod tests {
     #[test]
     fn a_call_has_up_to_500_records_and_ten_mebibytes() {
         assert_eq!(put_many(500, 1).unwrap().records.len(), 500);
-        for (count, bound) in [
-            (0, "greater than or equal to 1"),
-            (501, "less than or equal to 500"),
-        ] {
+        for (count, bound) in
+            [(0, "greater than or equal to 1"), (501, "less than or equal to 500")]
+        {
             let message = put_many(count, 0).unwrap_err().message().to_owned();
             assert!(message.contains(bound), "{message}");
         }
@@ -359,10 +354,7 @@ mod tests {
     fn each_record_has_an_outcome() {
         let sequence_number = SequenceNumber::first(ShardId(0), 1_700_000_000);
         let (shard_id, full) = (ShardId(0), errors::throughput_exceeded(ShardId(1), &stream("s")));
-        let put = Outcome::Put {
-            sequence_number,
-            shard_id,
-        };
+        let put = Outcome::Put { sequence_number, shard_id };
         let outcomes = vec![put, full.into(), error::service_unavailable().into()];
         let expected = json!({
             "FailedRecordCount": 2,

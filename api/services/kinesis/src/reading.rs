@@ -40,10 +40,8 @@ impl FromRequest for GetShardIterator {
     fn parse(request: GetShardIteratorInput, caller: &Caller) -> Result<Self, ApiError> {
         let stream = StreamRef::from_members(&request.stream_name, &request.stream_arn, caller)?;
         let shard = stream.shard(&request.shard_id)?;
-        let (kind, number) = (
-            request.shard_iterator_type,
-            request.starting_sequence_number.as_deref(),
-        );
+        let (kind, number) =
+            (request.shard_iterator_type, request.starting_sequence_number.as_deref());
         Ok(GetShardIterator {
             position: StartingPosition::check(kind, number, request.timestamp, (&stream, shard))?,
             shard,
@@ -232,10 +230,7 @@ mod tests {
             "StartingSequenceNumber": "",
         });
         let message = rejection::<GetShardIterator>(wire);
-        assert!(
-            message.starts_with("ValidationException: 6 validation errors"),
-            "{message}"
-        );
+        assert!(message.starts_with("ValidationException: 6 validation errors"), "{message}");
     }
 
     #[test]
@@ -324,11 +319,8 @@ mod tests {
     #[test]
     fn subscribe_to_shard_keeps_the_bounds_of_the_model() {
         let message = rejection::<SubscribeToShard>(json!({ "StartingPosition": { "Type": "X" } }));
-        for text in [
-            "null at 'consumerARN'",
-            "null at 'shardId'",
-            "'X' at 'startingPosition.type'",
-        ] {
+        for text in ["null at 'consumerARN'", "null at 'shardId'", "'X' at 'startingPosition.type'"]
+        {
             assert!(message.contains(text), "{message}");
         }
     }

@@ -46,10 +46,7 @@ impl RecordsJson {
     /// The length of all remaining pieces.
     pub fn bytes(&self) -> usize {
         let data = self.data.as_slice().iter();
-        self.outline.len()
-            + data
-                .map(|data| STANDARD.encoded_length(data.len()))
-                .sum::<usize>()
+        self.outline.len() + data.map(|data| STANDARD.encoded_length(data.len())).sum::<usize>()
     }
 }
 

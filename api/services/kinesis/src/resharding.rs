@@ -206,10 +206,7 @@ mod tests {
                  shard count. {}",
                 counts(open, target)
             );
-            assert_eq!(
-                to(target).request.check_target(open).unwrap_err().to_string(),
-                message
-            );
+            assert_eq!(to(target).request.check_target(open).unwrap_err().to_string(), message);
         }
     }
 
@@ -221,10 +218,7 @@ mod tests {
             "TargetShardCount": 4,
             "StreamARN": "arn:aws:kinesis:us-east-1:000000000000:stream/s",
         });
-        assert_eq!(
-            serde_json::to_value(UpdateShardCountOutput::new(to(4), 2)).unwrap(),
-            expected
-        );
+        assert_eq!(serde_json::to_value(UpdateShardCountOutput::new(to(4), 2)).unwrap(), expected);
         let wire = json!({ "StreamName": "s", "ScalingType": "X", "TargetShardCount": 0 });
         let message = rejection::<OnStream<UpdateShardCountInput>>(wire);
         for text in ["enum value set: [UNIFORM_SCALING]", "'0' at 'targetShardCount'"] {

@@ -42,9 +42,7 @@ pub fn plan(open: &[HashRange], target: usize) -> Vec<NewShard> {
     for place in places {
         let range = open[place];
         let first = wanted.partition_point(|wanted| wanted.last < range.first);
-        let touched = wanted[first..]
-            .iter()
-            .take_while(|wanted| wanted.first <= range.last);
+        let touched = wanted[first..].iter().take_while(|wanted| wanted.first <= range.last);
         let parts: Vec<HashRange> = touched
             .map(|wanted| HashRange {
                 first: wanted.first.max(range.first),
@@ -90,11 +88,7 @@ struct Steps {
 
 impl Steps {
     fn add(&mut self, range: HashRange, parents: Vec<Parent>) -> Parent {
-        self.new.push(NewShard {
-            range,
-            parents,
-            is_passing: true,
-        });
+        self.new.push(NewShard { range, parents, is_passing: true });
         Parent::New(self.new.len() - 1)
     }
 
@@ -118,10 +112,7 @@ impl Steps {
         if low.is_empty() {
             return Some(*shard);
         }
-        let range = HashRange {
-            first: first.first,
-            last: last.last,
-        };
+        let range = HashRange { first: first.first, last: last.last };
         let parents = vec![self.merge(low)?, self.merge(high)?];
         Some(self.add(range, parents))
     }
@@ -166,11 +157,8 @@ mod tests {
         let new = plan(open, target);
         let mut parents = Vec::new();
         for (place, shard) in new.iter().enumerate() {
-            let of_parents: Vec<HashRange> = shard
-                .parents
-                .iter()
-                .map(|parent| range(open, &new, *parent))
-                .collect();
+            let of_parents: Vec<HashRange> =
+                shard.parents.iter().map(|parent| range(open, &new, *parent)).collect();
             match of_parents[..] {
                 [split] => assert!(split.contains(shard.range.first) && split != shard.range),
                 [low, high] => {
@@ -184,32 +172,22 @@ mod tests {
             parents.extend(&shard.parents);
         }
         parents.sort_unstable();
-        let (is_parent, of_new) = (
-            |parent| parents.binary_search(&parent).is_ok(),
-            new.iter().enumerate(),
-        );
+        let (is_parent, of_new) =
+            (|parent| parents.binary_search(&parent).is_ok(), new.iter().enumerate());
         for (place, shard) in of_new.clone() {
             assert_eq!(shard.is_passing, is_parent(Parent::New(place)));
         }
-        let stay = open
-            .iter()
-            .enumerate()
-            .filter(|(place, _)| !is_parent(Parent::Old(*place)));
+        let stay = open.iter().enumerate().filter(|(place, _)| !is_parent(Parent::Old(*place)));
         let taking = of_new.filter(|(_, shard)| !shard.is_passing);
-        let mut left: Vec<HashRange> = stay
-            .map(|(_, range)| *range)
-            .chain(taking.map(|(_, shard)| shard.range))
-            .collect();
+        let mut left: Vec<HashRange> =
+            stay.map(|(_, range)| *range).chain(taking.map(|(_, shard)| shard.range)).collect();
         left.sort_unstable();
         assert_eq!(left.len(), target);
         assert!(left.windows(2).all(|two| two[0].ends_before(&two[1])));
         for (range, even) in left.iter().zip(HashRange::evenly(target)) {
             assert!(range.first.0.abs_diff(even.first.0) <= ROUNDING_KEYS_MAX);
         }
-        assert_eq!(
-            (left[0].first, left[target - 1].last),
-            (HashKey::MIN, HashKey::MAX)
-        );
+        assert_eq!((left[0].first, left[target - 1].last), (HashKey::MIN, HashKey::MAX));
         let counted = parents.chunk_by(|one, other| one == other);
         counted.map(|same| (same[0], same.len())).collect()
     }

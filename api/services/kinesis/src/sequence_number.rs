@@ -44,12 +44,7 @@ pub struct SequenceNumber {
 impl SequenceNumber {
     /// The start of a shard: its `StartingSequenceNumber`, which is before all its records.
     pub fn first(shard: ShardId, born_seconds: u64) -> SequenceNumber {
-        SequenceNumber {
-            born_seconds,
-            index: 0,
-            arrived_seconds: 0,
-            shard: shard.0,
-        }
+        SequenceNumber { born_seconds, index: 0, arrived_seconds: 0, shard: shard.0 }
     }
 
     /// A `ContinuationSequenceNumber`. Reading at it and after it both begin with index `next`.
@@ -65,8 +60,7 @@ impl SequenceNumber {
 
     /// The index of the first record whose number is this one or greater.
     pub fn index_at(self) -> u64 {
-        self.index
-            .saturating_add(u64::from(self.arrived_seconds == SECONDS))
+        self.index.saturating_add(u64::from(self.arrived_seconds == SECONDS))
     }
 
     /// The index of the first record whose number is greater.
@@ -122,12 +116,7 @@ impl SequenceNumber {
 
     /// The number in three parts of 64 bits, the most significant first.
     fn limbs(self) -> [u64; 3] {
-        let SequenceNumber {
-            born_seconds,
-            index,
-            arrived_seconds,
-            shard,
-        } = self;
+        let SequenceNumber { born_seconds, index, arrived_seconds, shard } = self;
         [
             2 << 56 | (born_seconds & SECONDS) << 20 | index >> 48,
             index << 16 | (arrived_seconds & SECONDS) >> 28,
@@ -228,11 +217,7 @@ mod tests {
             SequenceNumber::first(ShardId(3), 1_700_000_000),
             SequenceNumber::last(ShardId(3), 1_700_000_000, 1_700_000_000),
         );
-        let record = SequenceNumber {
-            index: 1 << 40,
-            arrived_seconds: 1_800_000_000,
-            ..first
-        };
+        let record = SequenceNumber { index: 1 << 40, arrived_seconds: 1_800_000_000, ..first };
         assert!(first < record && record < last);
     }
 
@@ -240,11 +225,7 @@ mod tests {
     fn a_continuation_lies_between_two_records() {
         let before = |next| SequenceNumber::continuation(ShardId(3), 1_700_000_000, next);
         for index in 0..3 {
-            let record = SequenceNumber {
-                index,
-                arrived_seconds: 1_700_000_000,
-                ..before(0)
-            };
+            let record = SequenceNumber { index, arrived_seconds: 1_700_000_000, ..before(0) };
             assert!(before(index) < record && record < before(index + 1));
             assert_eq!((record.index_at(), record.index_after()), (index, index + 1));
             let read = SequenceNumber::read(&before(index).to_string()).unwrap();

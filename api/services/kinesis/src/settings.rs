@@ -74,10 +74,7 @@ fn check_encryption(kind: EncryptionType) -> Result<(), ApiError> {
 }
 
 fn check_warm_throughput(request: &UpdateStreamModeInput) -> Result<(), ApiError> {
-    match (
-        request.stream_mode_details.stream_mode,
-        request.warm_throughput_mi_bps,
-    ) {
+    match (request.stream_mode_details.stream_mode, request.warm_throughput_mi_bps) {
         (mode @ StreamMode::Provisioned, Some(_)) => {
             Err(errors::not_in_mode("WarmThroughputMiBps", mode))
         }
@@ -103,10 +100,7 @@ impl UpdateStreamModeInput {
 impl WarmThroughputObject {
     /// Streams here are ready for any traffic at once.
     pub(super) fn reached(mibps: u32) -> Self {
-        WarmThroughputObject {
-            target_mi_bps: Some(mibps),
-            current_mi_bps: Some(mibps),
-        }
+        WarmThroughputObject { target_mi_bps: Some(mibps), current_mi_bps: Some(mibps) }
     }
 }
 
@@ -123,16 +117,8 @@ impl From<OnStream<UpdateStreamWarmThroughputInput>> for UpdateStreamWarmThrough
 impl ShardLevelMetric {
     /// The metrics that a request names. The result never holds `ALL`, which stands for the others.
     pub fn expand(named: &[ShardLevelMetric]) -> BTreeSet<ShardLevelMetric> {
-        let metrics = if named.contains(&Self::All) {
-            Self::ALL
-        } else {
-            named
-        };
-        metrics
-            .iter()
-            .copied()
-            .filter(|metric| *metric != Self::All)
-            .collect()
+        let metrics = if named.contains(&Self::All) { Self::ALL } else { named };
+        metrics.iter().copied().filter(|metric| *metric != Self::All).collect()
     }
 }
 
@@ -239,10 +225,7 @@ mod tests {
         let key = "alias/aws/kinesis";
         let wire = json!({ "StreamName": "s", "EncryptionType": "KMS", "KeyId": key });
         assert_eq!(
-            input::<OnStream<StartStreamEncryptionInput>>(wire)
-                .unwrap()
-                .request
-                .key_id,
+            input::<OnStream<StartStreamEncryptionInput>>(wire).unwrap().request.key_id,
             key
         );
         let wire = json!({ "StreamName": "s", "EncryptionType": "NONE", "KeyId": key });
@@ -288,10 +271,7 @@ mod tests {
             (json!(["X"]), "ReadProvisionedThroughputExceeded, ALL]]"),
         ] {
             let message = rejection::<OnStream<EnableEnhancedMonitoringInput>>(of(metrics));
-            assert!(
-                message.starts_with("ValidationException: 1 validation error"),
-                "{message}"
-            );
+            assert!(message.starts_with("ValidationException: 1 validation error"), "{message}");
             assert!(message.contains(text), "{message}");
         }
     }
@@ -331,10 +311,7 @@ mod tests {
             "WarmThroughputMiBps": 7,
         });
         let rejected = errors::not_in_mode("WarmThroughputMiBps", StreamMode::Provisioned);
-        assert_eq!(
-            rejection::<OnStream<UpdateStreamModeInput>>(wire),
-            rejected.to_string()
-        );
+        assert_eq!(rejection::<OnStream<UpdateStreamModeInput>>(wire), rejected.to_string());
         let message =
             rejection::<OnStream<UpdateStreamModeInput>>(json!({ "StreamModeDetails": {} }));
         for text in ["null at 'streamARN'", "null at 'streamModeDetails.streamMode'"] {
@@ -348,16 +325,10 @@ mod tests {
             |name: &str| json!({ "StreamARN": stream("s"), "RecordDistributionStrategy": name });
         let auto: OnStream<UpdateStreamRecordDistributionStrategyInput> =
             input(of("AUTO")).unwrap();
-        assert_eq!(
-            auto.request.record_distribution_strategy,
-            RecordDistributionStrategy::Auto
-        );
+        assert_eq!(auto.request.record_distribution_strategy, RecordDistributionStrategy::Auto);
         let message =
             rejection::<OnStream<UpdateStreamRecordDistributionStrategyInput>>(of("RANDOM"));
-        assert!(
-            message.ends_with("enum value set: [AUTO, USER_PARTITION_KEY]"),
-            "{message}"
-        );
+        assert!(message.ends_with("enum value set: [AUTO, USER_PARTITION_KEY]"), "{message}");
     }
 
     #[test]
@@ -381,20 +352,14 @@ mod tests {
     fn an_account_commits_itself_or_does_not() {
         let of = |name: &str| json!({ "MinimumThroughputBillingCommitment": { "Status": name } });
         let enable: UpdateAccountSettingsInput = input(of("ENABLED")).unwrap();
-        assert_eq!(
-            enable.minimum_throughput_billing_commitment.status,
-            CommitmentStatus::Enabled
-        );
+        assert_eq!(enable.minimum_throughput_billing_commitment.status, CommitmentStatus::Enabled);
         let message = rejection::<UpdateAccountSettingsInput>(of("X"));
         assert!(
             message.contains("'X' at 'minimumThroughputBillingCommitment.status'"),
             "{message}"
         );
         let message = rejection::<UpdateAccountSettingsInput>(json!({}));
-        assert!(
-            message.contains("null at 'minimumThroughputBillingCommitment'"),
-            "{message}"
-        );
+        assert!(message.contains("null at 'minimumThroughputBillingCommitment'"), "{message}");
         let output = UpdateAccountSettingsOutput {
             minimum_throughput_billing_commitment: Some(Commitment {
                 status: CommitmentStatus::Enabled,

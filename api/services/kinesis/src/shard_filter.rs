@@ -102,10 +102,7 @@ mod tests {
     fn filters_look_at_the_life_of_a_shard() {
         let at = |ms| ShardFilter::AtTimestamp(Timestamp::from_millis(ms).unwrap());
         let from = |ms| ShardFilter::FromTimestamp(Timestamp::from_millis(ms).unwrap());
-        let shard = |opened_ms, closed_ms| Opening {
-            opened_ms,
-            closed_ms,
-        };
+        let shard = |opened_ms, closed_ms| Opening { opened_ms, closed_ms };
         // Gone with its records, closed since, and open.
         let shards = [shard(0, Some(90)), shard(50, Some(200)), shard(200, None)];
         for (filter, listed) in [

@@ -54,15 +54,7 @@ mod tests {
             assert_eq!(ShardId::read(text), Some(ShardId(7)), "{text}");
         }
         assert_eq!(ShardId::read("2147483647"), Some(ShardId(NUMBER_MAX)));
-        for text in [
-            "",
-            "-",
-            "shardId-",
-            "shardId-x",
-            "2147483648",
-            "2.1E4",
-            "shardId-+7",
-        ] {
+        for text in ["", "-", "shardId-", "shardId-x", "2147483648", "2.1E4", "shardId-+7"] {
             assert_eq!(ShardId::read(text), None, "{text}");
         }
     }

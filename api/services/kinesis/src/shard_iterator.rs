@@ -92,11 +92,7 @@ fn decode(text: &str) -> Option<ShardIterator> {
 }
 
 fn checksum(content: &[u8]) -> [u8; CHECKSUM_BYTES] {
-    let digest: [u8; 32] = Sha256::new()
-        .chain_update(SALT)
-        .chain_update(content)
-        .finalize()
-        .into();
+    let digest: [u8; 32] = Sha256::new().chain_update(SALT).chain_update(content).finalize().into();
     std::array::from_fn(|byte| digest[byte])
 }
 

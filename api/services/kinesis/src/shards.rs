@@ -36,10 +36,8 @@ impl FromRequest for ListShards {
 
     fn parse(request: ListShardsInput, caller: &Caller) -> Result<Self, ApiError> {
         let length = request.max_results.unwrap_or(SHARDS_MAX).min(SHARDS_MAX);
-        let (start, created) = (
-            request.exclusive_start_shard_id,
-            request.stream_creation_timestamp,
-        );
+        let (start, created) =
+            (request.exclusive_start_shard_id, request.stream_creation_timestamp);
         if let Some(token) = &request.next_token {
             let others = [
                 ("StreamName", request.stream_name.is_some()),
@@ -56,9 +54,7 @@ impl FromRequest for ListShards {
             return Err(errors::one_of_needed("NextToken or StreamName"));
         }
         let stream = StreamRef::from_members(&request.stream_name, &request.stream_arn, caller)?;
-        let filter = request
-            .shard_filter
-            .map(|filter| ShardFilter::parse(filter, &stream));
+        let filter = request.shard_filter.map(|filter| ShardFilter::parse(filter, &stream));
         Ok(ListShards {
             after: start.map(|id| stream.shard(&id)).transpose()?,
             filter: filter.transpose()?,
@@ -126,17 +122,12 @@ impl ListShardsOutput {
         }
         let (shards, others) = page::take(shards, input.length as usize);
         let next_token = shards.last().filter(|_| others).map(|last| {
-            let created = input
-                .created
-                .map_or("-".to_owned(), |time| time.as_millis().to_string());
+            let created = input.created.map_or("-".to_owned(), |time| time.as_millis().to_string());
             let filter = input.filter.map_or("-".to_owned(), |filter| filter.to_string());
             let place = format!("{} {} {created} {filter}", input.stream, last.shard_id);
             Token::seal(list(), place, now_ms)
         });
-        Ok(ListShardsOutput {
-            shards: Some(shards),
-            next_token,
-        })
+        Ok(ListShardsOutput { shards: Some(shards), next_token })
     }
 }
 
@@ -151,10 +142,7 @@ mod tests {
 
     fn token(wire: Value) -> String {
         let first: ListShards = input(wire).unwrap();
-        ListShardsOutput::new(&first, (0..9).map(shard), NOW_MS)
-            .unwrap()
-            .next_token
-            .unwrap()
+        ListShardsOutput::new(&first, (0..9).map(shard), NOW_MS).unwrap().next_token.unwrap()
     }
 
     #[test]
@@ -173,11 +161,7 @@ mod tests {
         assert!(next.check_created(1_700_000_001_000).is_err());
         let page = |now_ms| ListShardsOutput::new(&next, (3..9).map(shard), now_ms);
         assert_eq!(page(NOW_MS).unwrap().shards.unwrap().len(), 4);
-        assert!(
-            page(NOW_MS + 300_001)
-                .unwrap_err()
-                .is(&errors::EXPIRED_NEXT_TOKEN)
-        );
+        assert!(page(NOW_MS + 300_001).unwrap_err().is(&errors::EXPIRED_NEXT_TOKEN));
     }
 
     #[test]
@@ -212,10 +196,7 @@ mod tests {
         assert_eq!(filter, Some(ShardFilter::AfterShardId(ShardId(7))));
         for (filter, part) in [
             (json!({}), "Value null at 'shardFilter.type'"),
-            (
-                json!({ "Type": "X" }),
-                "Member must satisfy enum value set: [AFTER_SHARD_ID, ",
-            ),
+            (json!({ "Type": "X" }), "Member must satisfy enum value set: [AFTER_SHARD_ID, "),
             (
                 json!({ "Type": "AFTER_SHARD_ID" }),
                 "ShardId must be specified for a ShardFilter of type AFTER_SHARD_ID.",

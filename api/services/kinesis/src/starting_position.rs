@@ -98,10 +98,7 @@ mod tests {
         let number = SequenceNumber::first(ShardId(2), 1_700_000_000);
         let text = number.to_string();
         let text = Some(text.as_str());
-        assert_eq!(
-            check(ShardIteratorType::Latest, None, None),
-            Ok(StartingPosition::Latest)
-        );
+        assert_eq!(check(ShardIteratorType::Latest, None, None), Ok(StartingPosition::Latest));
         assert_eq!(
             check(ShardIteratorType::TrimHorizon, None, Some(1)),
             Ok(StartingPosition::TrimHorizon)

@@ -109,10 +109,7 @@ mod tests {
         let arn = "arn:aws:kinesis:eu-west-1:000000000000:stream/clicks";
         let error = StreamRef::given(None, Some(arn), &caller()).unwrap_err();
         assert_eq!(error, errors::stream_not_found(&StreamRef::read(arn).unwrap()));
-        let anyone = Caller {
-            access_key: None,
-            ..caller()
-        };
+        let anyone = Caller { access_key: None, ..caller() };
         assert!(StreamRef::given(None, Some(arn), &anyone).is_ok());
     }
 }

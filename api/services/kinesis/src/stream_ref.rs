@@ -35,11 +35,7 @@ impl StreamRef {
 
     /// The caller's own stream of that name.
     pub fn own(caller: &Caller, name: StreamName) -> StreamRef {
-        StreamRef {
-            region: caller.region.clone(),
-            account: caller.account.clone(),
-            name,
-        }
+        StreamRef { region: caller.region.clone(), account: caller.account.clone(), name }
     }
 
     /// The stream's ARN.

@@ -96,10 +96,7 @@ impl StreamSettings {
     pub fn attributes(&self) -> Attributes {
         let all = self.all();
         let default = StreamSettings::default().all();
-        let set = all
-            .into_iter()
-            .zip(default)
-            .filter(|(own, default)| own != default);
+        let set = all.into_iter().zip(default).filter(|(own, default)| own != default);
         set.map(|((name, value), _)| (name.to_owned(), value)).collect()
     }
 
@@ -174,11 +171,7 @@ mod tests {
     #[test]
     fn only_what_differs_is_changed() {
         let before = all_set();
-        let after = StreamSettings {
-            retention_hours: 72,
-            key_id: None,
-            ..before.clone()
-        };
+        let after = StreamSettings { retention_hours: 72, key_id: None, ..before.clone() };
         let changes = before.changes_to(&after);
         let expected = [("KeyId", ""), ("RetentionHours", "72")];
         let expected = expected.map(|(name, value)| (name.to_owned(), value.to_owned()));

@@ -49,14 +49,10 @@ impl FromRequest for CreateStream {
             Some(_) => StreamMode::Provisioned,
             None => StreamMode::OnDemand,
         };
-        let (size, strategy) = (
-            request.max_record_size_in_ki_b,
-            request.record_distribution_strategy,
-        );
+        let (size, strategy) =
+            (request.max_record_size_in_ki_b, request.record_distribution_strategy);
         let settings = StreamSettings {
-            mode: request
-                .stream_mode_details
-                .map_or(implied, |details| details.stream_mode),
+            mode: request.stream_mode_details.map_or(implied, |details| details.stream_mode),
             max_record_size_kib: size.unwrap_or(default.max_record_size_kib),
             warm_throughput_mibps: request.warm_throughput_mi_bps,
             record_distribution_strategy: strategy.unwrap_or(default.record_distribution_strategy),
@@ -65,12 +61,7 @@ impl FromRequest for CreateStream {
         let stream = StreamRef::given(Some(&request.stream_name), None, caller)?;
         let shards = check_mode(&settings, request.shard_count)?;
         tags::check_initial(request.tags.as_ref())?;
-        Ok(CreateStream {
-            stream,
-            shards,
-            settings,
-            tags: request.tags.unwrap_or_default(),
-        })
+        Ok(CreateStream { stream, shards, settings, tags: request.tags.unwrap_or_default() })
     }
 
     fn arn<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -123,10 +114,7 @@ impl FromRequest for DescribeStream {
     fn parse(request: DescribeStreamInput, caller: &Caller) -> Result<Self, ApiError> {
         let stream = StreamRef::from_members(&request.stream_name, &request.stream_arn, caller)?;
         Ok(DescribeStream {
-            after: request
-                .exclusive_start_shard_id
-                .map(|id| stream.shard(&id))
-                .transpose()?,
+            after: request.exclusive_start_shard_id.map(|id| stream.shard(&id)).transpose()?,
             limit: request.limit.unwrap_or(PAGE_MAX).min(PAGE_MAX),
             stream,
         })
@@ -184,9 +172,7 @@ impl DescribeStreamSummaryOutput {
             max_record_size_in_ki_b: Some(settings.max_record_size_kib),
             record_distribution_strategy: Some(settings.record_distribution_strategy),
         };
-        DescribeStreamSummaryOutput {
-            stream_description_summary,
-        }
+        DescribeStreamSummaryOutput { stream_description_summary }
     }
 }
 
@@ -197,9 +183,7 @@ fn details(stream_mode: StreamMode) -> Option<StreamModeDetails> {
 /// AWS shows a list of one.
 fn monitoring(settings: &StreamSettings) -> Vec<EnhancedMetrics> {
     let shard_level_metrics = Some(settings.shard_level_metrics.clone());
-    vec![EnhancedMetrics {
-        shard_level_metrics,
-    }]
+    vec![EnhancedMetrics { shard_level_metrics }]
 }
 
 /// The page of the caller's streams to list.
@@ -217,9 +201,7 @@ impl FromRequest for ListStreams {
         let length = request.limit.unwrap_or(PAGE_MAX).min(PAGE_MAX);
         let page = Page::check(request.next_token.as_deref(), &list, length, StreamName::parse)?;
         let start = request.exclusive_start_stream_name.as_deref();
-        Ok(ListStreams {
-            page: page.or_after(start.and_then(StreamName::parse)),
-        })
+        Ok(ListStreams { page: page.or_after(start.and_then(StreamName::parse)) })
     }
 
     fn arn<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -281,10 +263,7 @@ mod tests {
         assert_eq!(named.stream, stream("s"));
         assert_eq!((named.shards, named.settings.mode), (4, StreamMode::OnDemand));
         let counted = created(json!({ "StreamName": "s", "ShardCount": 7, "Tags": { "a": "b" } }));
-        assert_eq!(
-            (counted.shards, counted.settings.mode),
-            (7, StreamMode::Provisioned)
-        );
+        assert_eq!((counted.shards, counted.settings.mode), (7, StreamMode::Provisioned));
         assert_eq!(counted.tags["a"], "b");
     }
 
@@ -319,10 +298,7 @@ mod tests {
             "MaxRecordSizeInKiB": 1023,
         });
         let message = rejection::<CreateStream>(wire);
-        assert!(
-            message.starts_with("ValidationException: 4 validation errors"),
-            "{message}"
-        );
+        assert!(message.starts_with("ValidationException: 4 validation errors"), "{message}");
         for text in [
             "'1023' at 'maxRecordSizeInKiB'",
             "'0' at 'shardCount'",
@@ -377,10 +353,7 @@ mod tests {
     fn describe_stream_keeps_the_bounds_of_the_model() {
         let wire = json!({ "StreamName": "", "Limit": 0, "ExclusiveStartShardId": "" });
         let message = rejection::<DescribeStream>(wire);
-        assert!(
-            message.starts_with("ValidationException: 5 validation errors"),
-            "{message}"
-        );
+        assert!(message.starts_with("ValidationException: 5 validation errors"), "{message}");
         let wire = json!({ "StreamName": "s", "ExclusiveStartShardId": "nope" });
         assert_eq!(
             rejection::<DescribeStream>(wire),

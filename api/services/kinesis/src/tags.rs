@@ -70,10 +70,7 @@ impl ListTagsForStreamOutput {
         let rest = tags.range::<String, _>((after, Bound::Unbounded)).map(listed);
         let limit = request.limit.map_or(TAGS_MAX, |limit| limit as usize);
         let (tags, has_more_tags) = page::take(rest, limit);
-        ListTagsForStreamOutput {
-            tags,
-            has_more_tags,
-        }
+        ListTagsForStreamOutput { tags, has_more_tags }
     }
 }
 
@@ -85,10 +82,7 @@ impl From<&Tags> for ListTagsForResourceOutput {
 }
 
 fn listed((key, value): (&String, &String)) -> Tag {
-    Tag {
-        key: key.clone(),
-        value: Some(value.clone()),
-    }
+    Tag { key: key.clone(), value: Some(value.clone()) }
 }
 
 #[cfg(test)]
@@ -100,9 +94,7 @@ mod tests {
     use crate::example::{input, rejection};
 
     fn tags(pairs: &[(&str, &str)]) -> Tags {
-        let pairs = pairs
-            .iter()
-            .map(|(key, value)| ((*key).to_owned(), (*value).to_owned()));
+        let pairs = pairs.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned()));
         pairs.collect()
     }
 
@@ -121,17 +113,9 @@ mod tests {
         let (keys, items) = ("Map keys must satisfy", "Member must satisfy");
         let empty = format!("{length} greater than or equal to 1");
         for (message, value, constraint) in [
-            (
-                add(json!({ "": "v" })),
-                "'{=v}' at 'tags'",
-                format!("{keys} constraint: {within}"),
-            ),
+            (add(json!({ "": "v" })), "'{=v}' at 'tags'", format!("{keys} constraint: {within}")),
             (add(json!({})), "'{}' at 'tags'", empty.clone()),
-            (
-                remove(json!([""])),
-                "'[]' at 'tagKeys'",
-                format!("{items} constraint: {within}"),
-            ),
+            (remove(json!([""])), "'[]' at 'tagKeys'", format!("{items} constraint: {within}")),
             (remove(json!([])), "'[]' at 'tagKeys'", empty),
         ] {
             let expected = format!(
@@ -165,13 +149,7 @@ mod tests {
     #[test]
     fn a_stream_gets_tags() {
         let wire = json!({ "StreamName": "s", "Tags": { "a": "b" } });
-        assert_eq!(
-            input::<OnStream<AddTagsToStreamInput>>(wire)
-                .unwrap()
-                .request
-                .tags["a"],
-            "b"
-        );
+        assert_eq!(input::<OnStream<AddTagsToStreamInput>>(wire).unwrap().request.tags["a"], "b");
         let message = rejection::<OnStream<AddTagsToStreamInput>>(json!({ "StreamName": "s" }));
         assert!(message.contains("null at 'tags'"), "{message}");
     }
@@ -180,10 +158,7 @@ mod tests {
     fn a_stream_loses_tags() {
         let wire = json!({ "StreamName": "s", "TagKeys": ["a", "b"] });
         assert_eq!(
-            input::<OnStream<RemoveTagsFromStreamInput>>(wire)
-                .unwrap()
-                .request
-                .tag_keys,
+            input::<OnStream<RemoveTagsFromStreamInput>>(wire).unwrap().request.tag_keys,
             ["a", "b"]
         );
         let message =

@@ -31,10 +31,7 @@ pub fn key_type(input: &CreateKeyInput) -> Result<(), ApiError> {
         given.is_some_and(|given| given != served)
     }
     let spec = differs(input.key_spec, KeySpec::SymmetricDefault)
-        || differs(
-            input.customer_master_key_spec,
-            CustomerMasterKeySpec::SymmetricDefault,
-        );
+        || differs(input.customer_master_key_spec, CustomerMasterKeySpec::SymmetricDefault);
     let usage = differs(input.key_usage, KeyUsageType::EncryptDecrypt);
     let origin = differs(input.origin, OriginType::AwsKms);
     not_given(&[
@@ -71,15 +68,10 @@ pub fn dry_run(given: Option<bool>) -> Result<(), ApiError> {
 pub fn context(given: &Option<EncryptionContext>) -> Result<&EncryptionContext, ApiError> {
     static EMPTY: EncryptionContext = EncryptionContext::new();
     let context = given.as_ref().unwrap_or(&EMPTY);
-    let bytes: usize = context
-        .iter()
-        .map(|(name, value)| name.len() + value.len() + 4)
-        .sum();
+    let bytes: usize = context.iter().map(|(name, value)| name.len() + value.len() + 4).sum();
     match bytes <= CONTEXT_BYTES_MAX {
         true => Ok(context),
-        false => Err(invalid(format!(
-            "The encryption context exceeds {CONTEXT_BYTES_MAX} bytes."
-        ))),
+        false => Err(invalid(format!("The encryption context exceeds {CONTEXT_BYTES_MAX} bytes."))),
     }
 }
 
@@ -122,15 +114,9 @@ pub fn tags(given: Vec<Tag>) -> Result<Tags, ApiError> {
     const RULES: Pass = &[
         (Rule::CountMax(TAGS_MAX), |_| errors::too_many_tags()),
         (Rule::DistinctKeys, |_| error("Duplicate tag keys")),
-        (Rule::NoReservedPrefixInAnyCase, |_| {
-            error("Tags beginning with aws: are reserved")
-        }),
+        (Rule::NoReservedPrefixInAnyCase, |_| error("Tags beginning with aws: are reserved")),
     ];
-    tags::check(
-        &[RULES],
-        given.into_iter().map(|tag| (tag.tag_key, tag.tag_value)),
-        "",
-    )
+    tags::check(&[RULES], given.into_iter().map(|tag| (tag.tag_key, tag.tag_value)), "")
 }
 
 /// Checks the operations and the constraints of a new grant.
@@ -148,26 +134,15 @@ pub fn grant(input: &CreateGrantInput) -> Result<(), ApiError> {
     ];
     let constraints = input.constraints.as_ref();
     not_given(&[
-        (
-            "GranteeServicePrincipal",
-            input.grantee_service_principal.is_some(),
-        ),
-        (
-            "RetiringServicePrincipal",
-            input.retiring_service_principal.is_some(),
-        ),
-        (
-            "the constraint SourceArn",
-            constraints.is_some_and(|c| c.source_arn.is_some()),
-        ),
+        ("GranteeServicePrincipal", input.grantee_service_principal.is_some()),
+        ("RetiringServicePrincipal", input.retiring_service_principal.is_some()),
+        ("the constraint SourceArn", constraints.is_some_and(|c| c.source_arn.is_some())),
     ])?;
     if input.operations.is_empty() {
         return Err(invalid("A grant needs at least one operation."));
     }
     if let Some(other) = input.operations.iter().find(|name| !SYMMETRIC.contains(name)) {
-        return Err(invalid(format!(
-            "A grant for this key cannot have the operation {other}."
-        )));
+        return Err(invalid(format!("A grant for this key cannot have the operation {other}.")));
     }
     let is_long = |text: &String| text.chars().count() > CONSTRAINT_LENGTH_MAX;
     let is_large = |pairs: &EncryptionContext| {

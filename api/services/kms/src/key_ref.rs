@@ -36,11 +36,7 @@ impl<'a> KeyRef<'a> {
             true => KeyName::Alias(resource),
             false => KeyName::Id(id?),
         };
-        Some(KeyRef {
-            account,
-            region,
-            name,
-        })
+        Some(KeyRef { account, region, name })
     }
 
     /// The ARN of the key, or of the alias.

@@ -35,16 +35,12 @@ pub fn open<R: Read + Seek>(file: R) -> Result<ZipArchive<R>, String> {
         }
         let methods = [CompressionMethod::STORE, CompressionMethod::DEFLATE];
         if entry.encrypted() || !methods.contains(&entry.compression()) {
-            return Err(format!(
-                "The file {name:.200} must be deflated or stored, unencrypted."
-            ));
+            return Err(format!("The file {name:.200} must be deflated or stored, unencrypted."));
         }
         bytes = bytes.saturating_add(entry.size());
     }
     if bytes > UNZIPPED_BYTES_MAX {
-        return Err(format!(
-            "Unzipped size must be smaller than {UNZIPPED_BYTES_MAX} bytes"
-        ));
+        return Err(format!("Unzipped size must be smaller than {UNZIPPED_BYTES_MAX} bytes"));
     }
     Ok(archive)
 }

@@ -35,9 +35,7 @@ pub fn failed_items(payload: &[u8], ids: &[&str]) -> Result<BTreeSet<usize>, Mal
     let failures = failures.map_err(|_| MalformedResponse)?.unwrap_or_default();
     let mut is_reported: BTreeMap<&str, bool> = ids.iter().map(|id| (*id, false)).collect();
     for failure in failures {
-        *is_reported
-            .get_mut(failure.item_identifier.as_str())
-            .ok_or(MalformedResponse)? = true;
+        *is_reported.get_mut(failure.item_identifier.as_str()).ok_or(MalformedResponse)? = true;
     }
     Ok((0..ids.len()).filter(|index| is_reported[ids[*index]]).collect())
 }
@@ -53,9 +51,7 @@ mod tests {
     use super::*;
 
     fn failed(payload: &str) -> Option<Vec<usize>> {
-        failed_items(payload.as_bytes(), &["a", "b", "a"])
-            .ok()
-            .map(Vec::from_iter)
+        failed_items(payload.as_bytes(), &["a", "b", "a"]).ok().map(Vec::from_iter)
     }
 
     fn listed(list: &str) -> Option<Vec<usize>> {
@@ -80,9 +76,6 @@ mod tests {
         for id in [r#""""#, "null", r#""c""#, "1"] {
             assert_eq!(listed(&format!(r#"[{{"itemIdentifier": {id}}}]"#)), None, "{id}");
         }
-        assert_eq!(
-            [listed(r#"[{"id": "a"}]"#), listed("1"), failed("oops")],
-            [None, None, None]
-        );
+        assert_eq!([listed(r#"[{"id": "a"}]"#), listed("1"), failed("oops")], [None, None, None]);
     }
 }

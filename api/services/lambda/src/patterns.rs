@@ -14,6 +14,5 @@ pub(crate) fn is_tag(text: &str) -> bool {
 }
 
 fn is_word(text: &str, marks: &[u8]) -> bool {
-    text.bytes()
-        .all(|byte| byte.is_ascii_alphanumeric() || marks.contains(&byte))
+    text.bytes().all(|byte| byte.is_ascii_alphanumeric() || marks.contains(&byte))
 }

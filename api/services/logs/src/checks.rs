@@ -37,9 +37,7 @@ impl PutRetentionPolicyInput {
     pub fn check(&self) -> Result<(), ApiError> {
         match RETENTION_DAYS.contains(&self.retention_in_days) {
             true => Ok(()),
-            false => Err(invalid(format!(
-                "retentionInDays must be one of {RETENTION_DAYS:?}."
-            ))),
+            false => Err(invalid(format!("retentionInDays must be one of {RETENTION_DAYS:?}."))),
         }
     }
 }
@@ -48,9 +46,7 @@ impl DescribeLogGroupsInput {
     /// Rejects filters that exclude each other.
     pub fn check(&self) -> Result<(), ApiError> {
         match self.log_group_name_prefix.is_some() && self.log_group_name_pattern.is_some() {
-            true => Err(invalid(
-                "logGroupNamePrefix and logGroupNamePattern exclude each other.",
-            )),
+            true => Err(invalid("logGroupNamePrefix and logGroupNamePattern exclude each other.")),
             false => Ok(()),
         }
     }
@@ -67,16 +63,10 @@ impl DescribeLogGroupsInput {
 
 /// Checks names that did not arrive in a request to this service.
 pub fn check_names(group: &str, stream: &str) -> Result<(), ApiError> {
-    let are_valid = [group, stream]
-        .iter()
-        .all(|name| (1..=NAME_BYTES_MAX).contains(&name.len()))
-        && group
-            .chars()
-            .all(|c| c.is_ascii_alphanumeric() || ".-_/#".contains(c))
+    let are_valid = [group, stream].iter().all(|name| (1..=NAME_BYTES_MAX).contains(&name.len()))
+        && group.chars().all(|c| c.is_ascii_alphanumeric() || ".-_/#".contains(c))
         && !stream.contains([':', '*']);
-    are_valid
-        .then_some(())
-        .ok_or_else(|| invalid("The name of the group or stream is invalid."))
+    are_valid.then_some(()).ok_or_else(|| invalid("The name of the group or stream is invalid."))
 }
 
 /// `InvalidParameterException`.
@@ -91,10 +81,7 @@ pub fn invalid_token() -> ApiError {
 
 /// The error for a missing `group` or `stream`.
 pub fn not_found(kind: &str) -> ApiError {
-    ApiError::new(
-        &specs::RESOURCE_NOT_FOUND,
-        format!("The specified log {kind} does not exist."),
-    )
+    ApiError::new(&specs::RESOURCE_NOT_FOUND, format!("The specified log {kind} does not exist."))
 }
 
 /// The error for an account at its quota.

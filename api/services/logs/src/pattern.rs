@@ -85,10 +85,7 @@ impl Pattern {
     fn for_json(text: &str) -> Option<Pattern> {
         let mut tokens = tokens(text.strip_suffix('}')?, &OPERATORS, "_-.$[]*+")?;
         let condition = Some(Condition::parse(&mut tokens)?);
-        tokens.is_empty().then(|| Pattern {
-            condition,
-            ..Pattern::default()
-        })
+        tokens.is_empty().then(|| Pattern { condition, ..Pattern::default() })
     }
 }
 
@@ -111,10 +108,7 @@ impl Condition {
     fn comparison(tokens: &mut Vec<Token>) -> Option<Condition> {
         use Ordering::{Equal, Greater, Less};
         let selector = take_text(tokens).filter(|selector| !selector.contains('*'))?;
-        let pointer = selector
-            .strip_prefix("$.")?
-            .replace(['.', '['], "/")
-            .replace(']', "");
+        let pointer = selector.strip_prefix("$.")?.replace(['.', '['], "/").replace(']', "");
         let (Token::Operator(operator), value) = (tokens.pop()?, take_text(tokens)?) else {
             return None;
         };
@@ -145,9 +139,7 @@ impl Condition {
                     (Some(Value::Number(_)), [Ordering::Equal]) if value == "*" => return true,
                     (found, _) => found.and_then(Value::as_f64),
                 };
-                let order = found
-                    .zip(*number)
-                    .and_then(|(left, right)| left.partial_cmp(&right));
+                let order = found.zip(*number).and_then(|(left, right)| left.partial_cmp(&right));
                 order.is_some_and(|order| orderings.contains(&order))
             }
         }

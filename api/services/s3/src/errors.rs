@@ -111,10 +111,7 @@ pub fn store_failed(reason: impl Display) -> ApiError {
 
 /// [`NOT_IMPLEMENTED`]. `what` is the object of a sentence.
 pub fn not_implemented(what: impl Display) -> ApiError {
-    ApiError::new(
-        &NOT_IMPLEMENTED,
-        format!("This S3 gateway does not support {what}."),
-    )
+    ApiError::new(&NOT_IMPLEMENTED, format!("This S3 gateway does not support {what}."))
 }
 
 /// [`INVALID_ARGUMENT`].
@@ -144,18 +141,12 @@ pub fn no_such_key() -> ApiError {
 
 /// [`MALFORMED_XML`].
 pub(crate) fn malformed_xml() -> ApiError {
-    ApiError::new(
-        &MALFORMED_XML,
-        "The XML is malformed, or does not fit the operation.",
-    )
+    ApiError::new(&MALFORMED_XML, "The XML is malformed, or does not fit the operation.")
 }
 
 /// [`INCOMPLETE_BODY`].
 pub fn incomplete_body() -> ApiError {
-    ApiError::new(
-        &INCOMPLETE_BODY,
-        "The body does not have its declared length or encoding.",
-    )
+    ApiError::new(&INCOMPLETE_BODY, "The body does not have its declared length or encoding.")
 }
 
 /// [`ENTITY_TOO_LARGE`].
@@ -182,10 +173,9 @@ pub(crate) fn unauthenticated(error: AuthError) -> ApiError {
     match error {
         AuthError::Unsigned => access_denied("Access Denied"),
         AuthError::Incomplete(message) => ApiError::new(&MALFORMED_AUTHORIZATION, message),
-        AuthError::UnknownKey => ApiError::new(
-            &INVALID_ACCESS_KEY_ID,
-            "The access key id or its token is unknown.",
-        ),
+        AuthError::UnknownKey => {
+            ApiError::new(&INVALID_ACCESS_KEY_ID, "The access key id or its token is unknown.")
+        }
         AuthError::ExpiredToken => ApiError::new(&EXPIRED_TOKEN, "The provided token has expired."),
         AuthError::Skewed(message) if message == URL_EXPIRED => access_denied(message),
         AuthError::Skewed(message) => ApiError::new(&REQUEST_TIME_TOO_SKEWED, message),

@@ -132,17 +132,13 @@ impl Form {
                 "starts-with" => given.starts_with(wanted),
                 _ => return Err(malformed()),
             };
-            holds
-                .then_some(())
-                .ok_or_else(|| denied(&format!("The condition on {name} failed.")))
+            holds.then_some(()).ok_or_else(|| denied(&format!("The condition on {name} failed.")))
         };
         let number = |value: Value| value.as_u64().or_else(|| value.as_str()?.parse().ok());
         for condition in policy.conditions {
             match condition {
                 Condition::Equal(fields) => {
-                    fields
-                        .iter()
-                        .try_for_each(|(name, value)| require("eq", name, value))?;
+                    fields.iter().try_for_each(|(name, value)| require("eq", name, value))?;
                 }
                 Condition::Operator(operator, low, high) if operator == "content-length-range" => {
                     min = min.max(number(low).ok_or_else(malformed)?);
@@ -155,10 +151,8 @@ impl Form {
             }
         }
         let is_free = |name: &str| {
-            matches!(
-                name,
-                "policy" | "awsaccesskeyid" | "signature" | "x-amz-signature"
-            ) || name.starts_with("x-ignore-")
+            matches!(name, "policy" | "awsaccesskeyid" | "signature" | "x-amz-signature")
+                || name.starts_with("x-ignore-")
         };
         match unchecked.into_iter().find(|name| !is_free(name)) {
             Some(name) => Err(denied(&format!("Extra input fields: {name}"))),

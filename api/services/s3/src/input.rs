@@ -54,9 +54,7 @@ pub fn header(headers: &HeaderMap, name: impl AsHeaderName) -> Option<&str> {
 /// # Errors
 /// `InvalidArgument` if HTTP does not allow the name or the value.
 pub fn set_header(headers: &mut HeaderMap, name: &str, value: &str) -> Result<(), ApiError> {
-    let parsed = HeaderName::try_from(name)
-        .ok()
-        .zip(HeaderValue::try_from(value).ok());
+    let parsed = HeaderName::try_from(name).ok().zip(HeaderValue::try_from(value).ok());
     let invalid = || invalid_argument(format!("The header {name} is invalid."));
     let (name, value) = parsed.ok_or_else(invalid)?;
     headers.insert(name, value);
@@ -110,9 +108,7 @@ impl Input {
             return Err(invalid_argument("The parameter partNumber is missing."));
         }
         let mut headers = for_store(operation, &head.headers)?;
-        let source = header(&headers, "x-amz-copy-source")
-            .map(names::copy_source)
-            .transpose()?;
+        let source = header(&headers, "x-amz-copy-source").map(names::copy_source).transpose()?;
         if let Some((bucket, key)) = &source {
             // The store must copy exactly what is authorized.
             let path = format!("/{bucket}/{}", names::encode_path(key));
@@ -164,26 +160,16 @@ fn own_parameters(
 fn bucket_in_host(head: &Parts, domains: &[String]) -> Option<String> {
     let host = header(&head.headers, HOST).or(head.uri.host())?;
     let host = format!(".{}", host.split(':').next()?.to_ascii_lowercase());
-    let domains = domains
-        .iter()
-        .map(String::as_str)
-        .chain(["localhost", "s3.localhost"]);
+    let domains = domains.iter().map(String::as_str).chain(["localhost", "s3.localhost"]);
     let labels = domains.filter_map(|domain| host.strip_suffix(domain)?.strip_suffix('.'));
-    Some(
-        labels
-            .min_by_key(|labels| labels.len())?
-            .strip_prefix('.')?
-            .to_owned(),
-    )
+    Some(labels.min_by_key(|labels| labels.len())?.strip_prefix('.')?.to_owned())
 }
 
 /// The scope, the bucket and the key.
 fn locate(head: &Parts, in_host: Option<&str>) -> Result<(Scope, String, String), ApiError> {
     let path = names::decode(head.uri.path())?;
     if is_for_control(head) {
-        let arn = path
-            .strip_prefix(CONTROL_PATH)
-            .and_then(|arn| arn.split_once(":s3:::"));
+        let arn = path.strip_prefix(CONTROL_PATH).and_then(|arn| arn.split_once(":s3:::"));
         let (_, bucket) =
             arn.ok_or_else(|| not_implemented("S3 Control beyond a bucket's tags"))?;
         names::check_bucket(bucket)?;
@@ -250,10 +236,8 @@ pub(crate) fn for_store(operation: Operation, given: &HeaderMap) -> Result<Heade
             }
         } else if name == "x-amz-tagging" {
             value = names::query(&xml::check_tags(names::pairs(&value)?, xml::OBJECT_TAGS_MAX)?);
-        } else if matches!(
-            name.as_str(),
-            "x-amz-metadata-directive" | "x-amz-tagging-directive"
-        ) && !matches!(value.as_str(), "COPY" | "REPLACE")
+        } else if matches!(name.as_str(), "x-amz-metadata-directive" | "x-amz-tagging-directive")
+            && !matches!(value.as_str(), "COPY" | "REPLACE")
         {
             return Err(invalid_argument(format!("{name} must be COPY or REPLACE.")));
         }
@@ -261,10 +245,7 @@ pub(crate) fn for_store(operation: Operation, given: &HeaderMap) -> Result<Heade
         set_header(&mut headers, name.as_str(), &value)?;
     }
     if bytes > HEADERS_BYTES_MAX {
-        return Err(ApiError::new(
-            &errors::METADATA_TOO_LARGE,
-            "The headers exceed 8 KiB.",
-        ));
+        return Err(ApiError::new(&errors::METADATA_TOO_LARGE, "The headers exceed 8 KiB."));
     }
     Ok(headers)
 }

@@ -25,10 +25,7 @@ pub const SERVICE: Service = Service {
 };
 
 /// The framing of S3's errors.
-pub const FRAMING: Framing = Framing {
-    codec: Codec::RestXml,
-    service: &SERVICE,
-};
+pub const FRAMING: Framing = Framing { codec: Codec::RestXml, service: &SERVICE };
 
 operations! {
     ListBuckets { on_resource: false, has_result: true, members: &[] }

@@ -6,11 +6,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_perc
 use crate::errors::{self, invalid_argument};
 
 const KEY_BYTES_MAX: usize = 1024;
-const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
-    .remove(b'-')
-    .remove(b'.')
-    .remove(b'_')
-    .remove(b'~');
+const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
 const ESCAPED_IN_PATH: &AsciiSet = &ESCAPED.remove(b'/');
 
 /// Checks S3's rules for the name of a general purpose bucket.
@@ -28,10 +24,7 @@ pub fn check_bucket(name: &str) -> Result<(), ApiError> {
     if (3..=63).contains(&name.len()) && name.split('.').all(is_label) && !is_address {
         return Ok(());
     }
-    Err(ApiError::new(
-        &errors::INVALID_BUCKET_NAME,
-        "The specified bucket is not valid.",
-    ))
+    Err(ApiError::new(&errors::INVALID_BUCKET_NAME, "The specified bucket is not valid."))
 }
 
 /// Checks a key. Stores treat keys as paths, so one that they could turn into another is rejected:
@@ -41,10 +34,7 @@ pub fn check_bucket(name: &str) -> Result<(), ApiError> {
 /// `KeyTooLongError` or `InvalidArgument`.
 pub fn check_key(key: &str) -> Result<(), ApiError> {
     if key.len() > KEY_BYTES_MAX {
-        return Err(ApiError::new(
-            &errors::KEY_TOO_LONG,
-            "A key may have at most 1024 bytes.",
-        ));
+        return Err(ApiError::new(&errors::KEY_TOO_LONG, "A key may have at most 1024 bytes."));
     }
     let mut segments = key.strip_suffix('/').unwrap_or(key).split('/');
     if segments.any(|segment| matches!(segment, "" | "." | ".."))
@@ -56,17 +46,14 @@ pub fn check_key(key: &str) -> Result<(), ApiError> {
         ));
     }
     if escapes(key) {
-        return Err(invalid_argument(
-            "The names .uploads and *.versions/ are reserved.",
-        ));
+        return Err(invalid_argument("The names .uploads and *.versions/ are reserved."));
     }
     Ok(())
 }
 
 /// Whether a path leads out of its directory, or into one where SeaweedFS keeps its own files.
 pub fn escapes(path: &str) -> bool {
-    path.split(['/', '\\'])
-        .any(|segment| matches!(segment, ".." | ".uploads"))
+    path.split(['/', '\\']).any(|segment| matches!(segment, ".." | ".uploads"))
         || path.contains(".versions/")
 }
 
@@ -82,9 +69,7 @@ pub fn encode_path(path: &str) -> String {
 
 pub(crate) fn decode(text: &str) -> Result<String, ApiError> {
     let decoded = percent_decode_str(text).decode_utf8();
-    Ok(decoded
-        .map_err(|_| invalid_argument("The URL is not valid UTF-8."))?
-        .into_owned())
+    Ok(decoded.map_err(|_| invalid_argument("The URL is not valid UTF-8."))?.into_owned())
 }
 
 /// Decodes `name=value&…`.
@@ -99,12 +84,7 @@ pub fn pairs(query: &str) -> Result<Vec<(String, String)>, ApiError> {
         let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
         Ok((decode(name)?, decode(value)?))
     };
-    query
-        .replace('+', " ")
-        .split('&')
-        .filter(|pair| !pair.is_empty())
-        .map(pair)
-        .collect()
+    query.replace('+', " ").split('&').filter(|pair| !pair.is_empty()).map(pair).collect()
 }
 
 /// The reverse of [`pairs`].

@@ -26,10 +26,7 @@ pub(crate) const UNSIGNED: &str = "UNSIGNED-PAYLOAD";
 pub fn caller(head: &Parts, input: &Input) -> Result<Caller, ApiError> {
     match input.values("AWSAccessKeyId").next() {
         Some(key) => Ok(caller_of_version_2(key)),
-        None => Caller::of(&Signature::of(
-            header(&head.headers, AUTHORIZATION),
-            head.uri.query(),
-        )),
+        None => Caller::of(&Signature::of(header(&head.headers, AUTHORIZATION), head.uri.query())),
     }
 }
 
@@ -55,16 +52,10 @@ pub fn verify(
     if input.values("AWSAccessKeyId").next().is_some() {
         return verify_url_of_version_2(head, input, secret, now_ms).map(|()| None);
     }
-    let signed = SignedRequest::parse(Head {
-        normalizes_path: false,
-        ..head.into()
-    })?;
+    let signed = SignedRequest::parse(Head { normalizes_path: false, ..head.into() })?;
     // Otherwise the holder of a URL for an upload could add `x-amz-copy-source`.
     let is_covered = |name: &&str| {
-        let in_query = input
-            .query
-            .iter()
-            .any(|(given, _)| given.eq_ignore_ascii_case(name));
+        let in_query = input.query.iter().any(|(given, _)| given.eq_ignore_ascii_case(name));
         let is_single = head.headers.get_all(*name).iter().count() == 1;
         *name == PAYLOAD_HASH || signed.covers(name) || (in_query && is_single)
     };
@@ -76,18 +67,14 @@ pub fn verify(
         Some(hash) if !is_presigned || signed.covers(PAYLOAD_HASH) => hash,
         _ if is_presigned => UNSIGNED,
         _ => {
-            return Err(AuthError::Incomplete(format!(
-                "The header {PAYLOAD_HASH} is missing."
-            )));
+            return Err(AuthError::Incomplete(format!("The header {PAYLOAD_HASH} is missing.")));
         }
     };
     let key = SigningKey::derive(secret, signed.scope());
-    signed
-        .verify(&SERVICE, &key, hash, now_ms)
-        .map_err(|error| match error {
-            AuthError::Skewed(_) if is_presigned => AuthError::Skewed(URL_EXPIRED.to_owned()),
-            error => error,
-        })?;
+    signed.verify(&SERVICE, &key, hash, now_ms).map_err(|error| match error {
+        AuthError::Skewed(_) if is_presigned => AuthError::Skewed(URL_EXPIRED.to_owned()),
+        error => error,
+    })?;
     Ok(Some(Chain {
         key,
         time_and_scope: format!("{}\n{}", signed.time(), signed.scope()),
@@ -112,11 +99,7 @@ fn verify_url_of_version_2(
         return Err(AuthError::Skewed(URL_EXPIRED.to_owned()));
     }
     let value = |name: &str| {
-        let values = head
-            .headers
-            .get_all(name)
-            .iter()
-            .map(|value| value.as_bytes().trim_ascii());
+        let values = head.headers.get_all(name).iter().map(|value| value.as_bytes().trim_ascii());
         String::from_utf8_lossy(&Vec::from_iter(values).join(&b',')).into_owned()
     };
     let (md5, content_type) = (value("content-md5"), value("content-type"));
@@ -183,10 +166,8 @@ impl Chain {
 
     fn verify(&mut self, kind: &str, hashes: &str, signature: &str) -> Result<(), ApiError> {
         let previous = std::mem::replace(&mut self.previous, signature.to_owned());
-        let text = format!(
-            "AWS4-HMAC-SHA256-{kind}\n{}\n{previous}\n{hashes}",
-            self.time_and_scope
-        );
+        let text =
+            format!("AWS4-HMAC-SHA256-{kind}\n{}\n{previous}\n{hashes}", self.time_and_scope);
         match self.key.has_signed(&text, signature) {
             true => Ok(()),
             false => Err(errors::unauthenticated(mismatch())),
@@ -211,15 +192,10 @@ mod tests {
         let hash = hex::decode(payload_hash(&[b'a'; 65_536])).unwrap();
         let signature = "ad80c730a21e5b8d04586a2213dd63b9a0e99e0e2307b0ade35a65485a288648";
         chain.verify_chunk(&hash, signature).unwrap();
-        assert!(
-            chain.verify_chunk(&hash, signature).is_err(),
-            "a chunk was replayed"
-        );
+        assert!(chain.verify_chunk(&hash, signature).is_err(), "a chunk was replayed");
 
         let mut chain = after("2ca2aba2005185cf7159c6277faf83795951dd77a3a99e6e65d5c9f85863f992");
         let signature = "d81f82fc3505edab99d459891051a732e8730629a2e4a59689829ca17fe2e435";
-        chain
-            .verify_trailer("x-amz-checksum-crc32c:sOO8/Q==\n", signature)
-            .unwrap();
+        chain.verify_trailer("x-amz-checksum-crc32c:sOO8/Q==\n", signature).unwrap();
     }
 }

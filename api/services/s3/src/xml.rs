@@ -44,17 +44,13 @@ pub fn reply(root: &str, mut content: Value) -> Response<Body> {
         members.retain(|_, value| !value.is_null());
     }
     let mut response = Response::new(Body::Whole(document(root, &content)));
-    response
-        .headers_mut()
-        .insert(CONTENT_TYPE, HeaderValue::from_static("application/xml"));
+    response.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static("application/xml"));
     response
 }
 
 /// A time as documents have it.
 pub fn time(millis: u64) -> String {
-    api_wire::timestamp::utc(millis)
-        .format("%Y-%m-%dT%H:%M:%S%.3fZ")
-        .to_string()
+    api_wire::timestamp::utc(millis).format("%Y-%m-%dT%H:%M:%S%.3fZ").to_string()
 }
 
 /// What the gateway reads from a store's answers. A missing member is empty.
@@ -128,15 +124,10 @@ impl Listing {
         let prefixes: Vec<String> = prefixes.collect::<Option<_>>()?;
         // Stores differ in whether they encode their marker, so it only chooses among the names.
         let markers = [decode(&self.next_marker), Some(self.next_marker)];
-        let last = self
-            .contents
-            .last()
-            .map(|object| &object.key)
-            .into_iter()
-            .chain(prefixes.last());
-        let last = last
-            .cloned()
-            .max_by_key(|name| (markers.contains(&Some(name.clone())), name.clone()));
+        let last =
+            self.contents.last().map(|object| &object.key).into_iter().chain(prefixes.last());
+        let last =
+            last.cloned().max_by_key(|name| (markers.contains(&Some(name.clone())), name.clone()));
         let last = last.or(markers[0].clone()).filter(|name| !name.is_empty());
         Some(Page {
             next: if self.is_truncated { Some(last?) } else { None },
@@ -154,10 +145,7 @@ struct TagList {
 
 impl TagList {
     fn checked(self, count_max: usize) -> Result<Tags, ApiError> {
-        check_tags(
-            self.tag.into_iter().map(|tag| (tag.key, tag.value)).collect(),
-            count_max,
-        )
+        check_tags(self.tag.into_iter().map(|tag| (tag.key, tag.value)).collect(), count_max)
     }
 }
 
@@ -181,10 +169,7 @@ pub fn tagging(tags: Tags) -> Value {
 
 /// `InvalidTag` for more than `count_max` tags.
 pub fn too_many_tags(count_max: usize) -> ApiError {
-    ApiError::new(
-        &errors::INVALID_TAG,
-        format!("At most {count_max} tags are allowed."),
-    )
+    ApiError::new(&errors::INVALID_TAG, format!("At most {count_max} tags are allowed."))
 }
 
 pub(crate) fn check_tags(given: Vec<(String, String)>, count_max: usize) -> Result<Tags, ApiError> {
@@ -218,11 +203,7 @@ pub fn bucket_configuration(document: &[u8]) -> Result<(Option<Region>, Tags), A
         tags: TagList,
         bucket: Option<serde::de::IgnoredAny>,
     }
-    let given = if document.is_empty() {
-        Configuration::default()
-    } else {
-        parse(document)?
-    };
+    let given = if document.is_empty() { Configuration::default() } else { parse(document)? };
     if given.bucket.is_some() {
         return Err(errors::not_implemented("directory buckets"));
     }
@@ -256,10 +237,7 @@ pub fn deletions(document: &[u8]) -> Result<(Vec<String>, bool), ApiError> {
     if object.len() > DELETED_KEYS_MAX {
         return Err(malformed_xml());
     }
-    if object
-        .iter()
-        .any(|object| !matches!(object.version_id.as_str(), "" | "null"))
-    {
+    if object.iter().any(|object| !matches!(object.version_id.as_str(), "" | "null")) {
         return Err(errors::not_implemented("versions"));
     }
     Ok((object.into_iter().map(|object| object.key).collect(), quiet))
@@ -290,15 +268,9 @@ impl Completion {
     /// `MalformedXML` or `InvalidPartOrder`.
     pub fn parse(document: &[u8]) -> Result<Completion, ApiError> {
         let completion: Completion = parse(document)?;
-        match completion
-            .parts
-            .is_sorted_by(|a, b| a.part_number < b.part_number)
-        {
+        match completion.parts.is_sorted_by(|a, b| a.part_number < b.part_number) {
             true => Ok(completion),
-            false => Err(ApiError::new(
-                &errors::INVALID_PART_ORDER,
-                "Part numbers must ascend.",
-            )),
+            false => Err(ApiError::new(&errors::INVALID_PART_ORDER, "Part numbers must ascend.")),
         }
     }
 

@@ -44,10 +44,7 @@ impl StatusLog {
     pub fn of_text_messages(attributes: &Map) -> StatusLog {
         let has_role = has(attributes, "DeliveryStatusIAMRole");
         let percent = percent(attributes, "DeliveryStatusSuccessSamplingRate");
-        StatusLog {
-            success_percent: if has_role { percent } else { 0 },
-            failures: has_role,
-        }
+        StatusLog { success_percent: if has_role { percent } else { 0 }, failures: has_role }
     }
 
     fn of_feedback(attributes: &Map, prefix: &str) -> StatusLog {
@@ -162,9 +159,7 @@ mod tests {
 
     fn map(attributes: &[(&str, &str)]) -> Map {
         let attributes = attributes.iter();
-        attributes
-            .map(|(name, value)| ((*name).into(), (*value).into()))
-            .collect()
+        attributes.map(|(name, value)| ((*name).into(), (*value).into())).collect()
     }
 
     #[test]
@@ -183,10 +178,7 @@ mod tests {
         };
         assert!((2_500..3_500).contains(&count(Protocol::Sqs, true)));
         assert_eq!(count(Protocol::Sqs, false), 0);
-        assert_eq!(
-            (count(Protocol::Lambda, true), count(Protocol::Lambda, false)),
-            (0, 10_000)
-        );
+        assert_eq!((count(Protocol::Lambda, true), count(Protocol::Lambda, false)), (0, 10_000));
         assert_eq!(count(Protocol::Http, true), 0, "without a role");
     }
 

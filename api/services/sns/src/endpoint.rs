@@ -66,9 +66,7 @@ impl Protocol {
 
     /// The protocol of that name.
     pub fn named(name: &str) -> Option<Protocol> {
-        Protocol::ALL
-            .into_iter()
-            .find(|protocol| protocol.as_str() == name)
+        Protocol::ALL.into_iter().find(|protocol| protocol.as_str() == name)
     }
 
     /// Whether the owner of an address has to confirm a subscription. The others are resources of
@@ -115,9 +113,7 @@ impl Endpoint {
     ) -> Result<Endpoint, ApiError> {
         let name = required(protocol, "protocol")?;
         let protocol = Protocol::named(&name).ok_or_else(|| {
-            invalid(format_args!(
-                "Amazon SNS does not support this protocol string: {name}"
-            ))
+            invalid(format_args!("Amazon SNS does not support this protocol string: {name}"))
         })?;
         if topic.is_fifo() && protocol != Protocol::Sqs {
             return Err(invalid(format_args!("Invalid protocol type: {protocol}")));
@@ -148,9 +144,7 @@ impl Endpoint {
     pub fn phone(&self) -> Option<PhoneNumber> {
         let digits = self.address.trim_start_matches('+');
         let is_phone = self.protocol == Protocol::Sms;
-        is_phone
-            .then(|| PhoneNumber::parse(&format!("+{digits}")))
-            .flatten()
+        is_phone.then(|| PhoneNumber::parse(&format!("+{digits}"))).flatten()
     }
 
     /// Whether it is a FIFO queue.
@@ -192,10 +186,9 @@ fn check_address(protocol: Protocol, address: String) -> Result<String, ApiError
                 "Endpoint must match the specified protocol".to_owned(),
             )
         }
-        Protocol::Lambda => (
-            is_resource(&address, "lambda", "function:"),
-            "Lambda endpoint ARN".to_owned(),
-        ),
+        Protocol::Lambda => {
+            (is_resource(&address, "lambda", "function:"), "Lambda endpoint ARN".to_owned())
+        }
         Protocol::Sms => {
             let number = phone_number(&address);
             return number.ok_or_else(|| {
@@ -205,11 +198,7 @@ fn check_address(protocol: Protocol, address: String) -> Result<String, ApiError
         }
         Protocol::Sqs => (QueueArn::read(&address).is_some(), "SQS endpoint ARN".to_owned()),
     };
-    if fits {
-        Ok(address)
-    } else {
-        Err(invalid(rejection))
-    }
+    if fits { Ok(address) } else { Err(invalid(rejection)) }
 }
 
 fn is_email(address: &str) -> bool {
@@ -258,10 +247,7 @@ mod tests {
         for (protocol, address) in [
             ("sqs", "arn:aws:sqs:us-east-1:000000000000:orders"),
             ("lambda", "arn:aws:lambda:us-east-1:000000000000:function:f"),
-            (
-                "firehose",
-                "arn:aws:firehose:us-east-1:000000000000:deliverystream/s",
-            ),
+            ("firehose", "arn:aws:firehose:us-east-1:000000000000:deliverystream/s"),
             ("http", "http://127.0.0.1:8000/hook"),
             ("https", "https://example.com"),
             ("email", "a@example.com"),
@@ -271,10 +257,7 @@ mod tests {
         ] {
             assert_eq!(check("news", protocol, address).as_deref(), Ok(address));
         }
-        assert_eq!(
-            check("news", "sms", "+15/55-123.4567").as_deref(),
-            Ok("+15551234567")
-        );
+        assert_eq!(check("news", "sms", "+15/55-123.4567").as_deref(), Ok("+15551234567"));
     }
 
     #[test]
@@ -290,10 +273,7 @@ mod tests {
 
     #[test]
     fn a_phone_is_known_without_the_plus_sign() {
-        let endpoint = |protocol| Endpoint {
-            protocol,
-            address: "15551234567".to_owned(),
-        };
+        let endpoint = |protocol| Endpoint { protocol, address: "15551234567".to_owned() };
         let phone = endpoint(Protocol::Sms).phone();
         assert_eq!(phone, PhoneNumber::parse("+15551234567"));
         assert_eq!(endpoint(Protocol::Email).phone(), None);
@@ -311,11 +291,7 @@ mod tests {
             ("email", "a@b@c", "Email address"),
             ("application", "x", "Application endpoint arn invalid:x"),
             ("sms", "+15--551234567", "Invalid SMS endpoint: +15--551234567"),
-            (
-                "fax",
-                "1",
-                "Amazon SNS does not support this protocol string: fax",
-            ),
+            ("fax", "1", "Amazon SNS does not support this protocol string: fax"),
             (
                 "sqs",
                 "arn:aws:sqs:us-east-1:000000000000:orders.fifo",

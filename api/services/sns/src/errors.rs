@@ -180,10 +180,7 @@ pub fn unknown_token() -> ApiError {
 
 /// A topic with an archive cannot be deleted.
 pub fn topic_has_archive() -> ApiError {
-    ApiError::new(
-        &INVALID_STATE,
-        "Invalid state: Cannot delete a topic with an ArchivePolicy",
-    )
+    ApiError::new(&INVALID_STATE, "Invalid state: Cannot delete a topic with an ArchivePolicy")
 }
 
 /// [`TAG_LIMIT_EXCEEDED`].
@@ -272,10 +269,7 @@ pub fn no_gateway(protocol: impl Display, flag: &str) -> ApiError {
 
 /// A function to subscribe is unknown.
 pub fn no_function() -> ApiError {
-    invalid_because(
-        "Endpoint",
-        "the function does not exist, and no --lambda-endpoint serves it",
-    )
+    invalid_because("Endpoint", "the function does not exist, and no --lambda-endpoint serves it")
 }
 
 /// A message is longer than its topic allows.

@@ -61,11 +61,7 @@ impl Published {
         if body.is_empty() {
             return Err(invalid("Empty message"));
         }
-        if message
-            .subject
-            .as_deref()
-            .is_some_and(|subject| !is_subject(subject))
-        {
+        if message.subject.as_deref().is_some_and(|subject| !is_subject(subject)) {
             return Err(invalid_subject());
         }
         let is_structured = message.structure.as_deref() == Some("json");
@@ -178,10 +174,8 @@ mod tests {
     use super::*;
 
     fn message(change: impl Fn(&mut MessageWire)) -> Result<Published, ApiError> {
-        let mut wire = MessageWire {
-            message: Some("Test".to_owned().into()),
-            ..MessageWire::default()
-        };
+        let mut wire =
+            MessageWire { message: Some("Test".to_owned().into()), ..MessageWire::default() };
         change(&mut wire);
         Published::check(wire, "")
     }
@@ -209,19 +203,10 @@ mod tests {
     #[test]
     fn fifo_topics_demand_a_group_and_a_deduplication_id() {
         let standard = TopicSettings::of(&Map::new());
-        let fifo = TopicSettings {
-            fifo: true,
-            ..standard
-        };
-        let by_content = TopicSettings {
-            content_based_deduplication: true,
-            ..fifo
-        };
+        let fifo = TopicSettings { fifo: true, ..standard };
+        let by_content = TopicSettings { content_based_deduplication: true, ..fifo };
         let grouped = message(|wire| wire.message_group_id = Some("g".to_owned())).unwrap();
-        let whole = Published {
-            deduplication_id: Some("d".to_owned()),
-            ..grouped.clone()
-        };
+        let whole = Published { deduplication_id: Some("d".to_owned()), ..grouped.clone() };
         let id = |message: &Published, topic| {
             let prepared = message.clone().prepare(topic);
             prepared.map(|message| message.deduplication_id.unwrap_or_default())
@@ -246,10 +231,7 @@ mod tests {
         let topic = TopicSettings::of(&Map::new());
         let long = long.unwrap();
         assert!(long.clone().prepare(&topic).is_ok());
-        let longer = Published {
-            body: "x".repeat(262_145).into(),
-            ..long
-        };
+        let longer = Published { body: "x".repeat(262_145).into(), ..long };
         assert_eq!(longer.prepare(&topic).unwrap_err(), errors::message_too_long());
     }
 }

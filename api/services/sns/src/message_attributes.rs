@@ -97,14 +97,8 @@ fn check_value(
              supported type prefixes is Binary, Number, and String."
         )));
     }
-    let text = wire
-        .string_value
-        .map(Bytes::from)
-        .filter(|value| !value.is_empty());
-    let binary = wire
-        .binary_value
-        .map(|blob| blob.0)
-        .filter(|value| !value.is_empty());
+    let text = wire.string_value.map(Bytes::from).filter(|value| !value.is_empty());
+    let binary = wire.binary_value.map(|blob| blob.0).filter(|value| !value.is_empty());
     let (value, other, field) = match base {
         "Binary" => (binary, text, "Binary"),
         _ => (text, binary, "String"),
@@ -126,11 +120,7 @@ fn check_value(
     if base == "Number" {
         check_number(&name, &value)?;
     }
-    Ok(MessageAttribute {
-        name,
-        data_type,
-        value,
-    })
+    Ok(MessageAttribute { name, data_type, value })
 }
 
 /// Beside what XML cannot carry, AWS rejects characters beyond the Basic Multilingual Plane.
@@ -186,22 +176,10 @@ mod tests {
     fn names_follow_the_rules() {
         let long = "n".repeat(257);
         for (name, rejection) in [
-            (
-                long.as_str(),
-                "Length of message attribute name must be less than 256 bytes.",
-            ),
-            (
-                ".a",
-                "Invalid message attribute name starting with character '.' was found.",
-            ),
-            (
-                "a.",
-                "Invalid message attribute name ending with character '.' was found.",
-            ),
-            (
-                "a..b",
-                "Message attribute name can not have successive '.' character.",
-            ),
+            (long.as_str(), "Length of message attribute name must be less than 256 bytes."),
+            (".a", "Invalid message attribute name starting with character '.' was found."),
+            ("a.", "Invalid message attribute name ending with character '.' was found."),
+            ("a..b", "Message attribute name can not have successive '.' character."),
             (
                 "a^b",
                 "Invalid non-alphanumeric character '#x5E' was found in the message attribute \
@@ -218,11 +196,7 @@ mod tests {
         }
         assert_eq!(of(&long[1..], "String", "v", b""), None);
         assert_eq!(of("a.b-c_d", "String", "v", b""), None);
-        for known in [
-            "AWS.SNS.MOBILE.GCM.TTL",
-            "AWS.SNS.SMS.SenderID",
-            "AWS.MM.SMS.EntityId",
-        ] {
+        for known in ["AWS.SNS.MOBILE.GCM.TTL", "AWS.SNS.SMS.SenderID", "AWS.MM.SMS.EntityId"] {
             assert_eq!(of(known, "String", "v", b""), None);
         }
     }
@@ -253,12 +227,7 @@ mod tests {
             ),
             ("Strings", "v", b"", invalid_type),
             ("String.", "v", b"", invalid_type),
-            (
-                "Number",
-                "abc",
-                b"",
-                "Could not cast message attribute 'a' value to number.",
-            ),
+            ("Number", "abc", b"", "Could not cast message attribute 'a' value to number."),
             (
                 "Number",
                 "1E+126",
@@ -276,13 +245,7 @@ mod tests {
             let rejected = of("a", data_type, text, binary);
             assert_eq!(rejected, Some(format!("ParameterValueInvalid: {rejection}")));
         }
-        for number in [
-            "12345678901234567890123456789012345678",
-            "9e125",
-            "1e-128",
-            "0",
-            "-1.5",
-        ] {
+        for number in ["12345678901234567890123456789012345678", "9e125", "1e-128", "0", "-1.5"] {
             assert_eq!(of("a", "Number", number, b""), None, "{number}");
         }
         for (data_type, text, binary) in [
@@ -292,10 +255,6 @@ mod tests {
         ] {
             assert_eq!(of("a", data_type, text, binary), None, "{data_type}");
         }
-        assert!(
-            of("a", "String", "🚀", b"")
-                .unwrap()
-                .starts_with("InvalidParameter: ")
-        );
+        assert!(of("a", "String", "🚀", b"").unwrap().starts_with("InvalidParameter: "));
     }
 }

@@ -36,25 +36,19 @@ impl ByProtocol {
         let default = texts.remove(DEFAULT);
         let default = default.or_else(|| texts.get(only_key?).cloned());
         let default = default.ok_or_else(|| match only_key {
-            Some(key) => invalid(format_args!(
-                "JSON must contain an entry for 'default' or '{key}'."
-            )),
+            Some(key) => {
+                invalid(format_args!("JSON must contain an entry for 'default' or '{key}'."))
+            }
             None => reject("No default entry in JSON message body"),
         });
-        Ok(ByProtocol {
-            default: default?,
-            others: texts,
-        })
+        Ok(ByProtocol { default: default?, others: texts })
     }
 
     /// The default, and the bodies for single protocols and platforms.
     pub fn into_parts(self) -> (Bytes, BTreeMap<String, String>) {
         let text = |text: Bytes| String::from_utf8_lossy(&text).into_owned();
         let others = self.others.into_iter();
-        (
-            self.default,
-            others.map(|(key, other)| (key, text(other))).collect(),
-        )
+        (self.default, others.map(|(key, other)| (key, text(other))).collect())
     }
 
     /// All bodies.
@@ -91,9 +85,7 @@ mod tests {
 
     fn read(message: &str) -> Result<ByProtocol, String> {
         let rejection = |error: ApiError| {
-            let text = error
-                .message()
-                .strip_prefix("Invalid parameter: Message Structure - ");
+            let text = error.message().strip_prefix("Invalid parameter: Message Structure - ");
             text.unwrap_or_default().to_owned()
         };
         ByProtocol::read(message.as_bytes(), None).map_err(rejection)

@@ -32,15 +32,10 @@ impl<K: Display> Page<K> {
         let list = List::of(parts);
         let open = |token: String| {
             let last = list.open(&token).ok();
-            last.and_then(|last| read(&last))
-                .ok_or_else(|| invalid("NextToken"))
+            last.and_then(|last| read(&last)).ok_or_else(|| invalid("NextToken"))
         };
         let token = token.filter(|token| !token.is_empty());
-        Ok(Page {
-            list,
-            after: token.map(open).transpose()?,
-            length: PAGE_LENGTH,
-        })
+        Ok(Page { list, after: token.map(open).transpose()?, length: PAGE_LENGTH })
     }
 
     /// Sets the page size from `MaxResults`, which may be up to `most`.
@@ -56,10 +51,7 @@ impl<K: Display> Page<K> {
             };
             constraint(&number.to_string(), "maxResults", bound)
         })?;
-        Ok(Page {
-            length: length.unwrap_or(most) as usize,
-            ..self
-        })
+        Ok(Page { length: length.unwrap_or(most) as usize, ..self })
     }
 
     /// The last item of the previous page. This page starts after it.
@@ -104,15 +96,12 @@ mod tests {
         let page = |length: i64| {
             let page = Page::check(None, &["a"], |text| text.parse::<u32>().ok()).unwrap();
             let length = serde_json::from_value(length.into()).unwrap();
-            page.of_length(length, 30)
-                .map(|page| page.fill(1..=50, |item| *item))
+            page.of_length(length, 30).map(|page| page.fill(1..=50, |item| *item))
         };
         let (items, token) = page(2).unwrap();
         assert_eq!((items.as_slice(), token.is_some()), (&[1, 2][..], true));
-        for (length, bound) in [
-            (0, "greater than or equal to 1"),
-            (31, "less than or equal to 30"),
-        ] {
+        for (length, bound) in [(0, "greater than or equal to 1"), (31, "less than or equal to 30")]
+        {
             let message = format!(
                 "1 validation error detected: Value '{length}' at 'maxResults' failed to satisfy \
                  constraint: Member must have value {bound}"

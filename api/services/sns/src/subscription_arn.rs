@@ -61,14 +61,8 @@ impl SubscriptionRef {
 
     fn of(arn: &Arn<'_>) -> Option<SubscriptionRef> {
         let (name, id) = arn.resource.split_once(':')?;
-        let topic = Arn {
-            resource: name,
-            ..*arn
-        };
-        Some(SubscriptionRef {
-            topic: TopicRef::of(&topic)?,
-            id: SubscriptionId::parse(id)?,
-        })
+        let topic = Arn { resource: name, ..*arn };
+        Some(SubscriptionRef { topic: TopicRef::of(&topic)?, id: SubscriptionId::parse(id)? })
     }
 }
 
@@ -111,10 +105,7 @@ mod tests {
             (None, none),
             (Some("PendingConfirmation"), few),
             (Some("arn:aws:sns:us-east-1:000000000000:news"), "SubscriptionId"),
-            (
-                Some("arn:aws:sns:us-east-1:000000000000:news:1"),
-                "SubscriptionArn",
-            ),
+            (Some("arn:aws:sns:us-east-1:000000000000:news:1"), "SubscriptionArn"),
         ] {
             let error = SubscriptionRef::parse(text, &caller).unwrap_err();
             assert_eq!(error, invalid(rejection), "{text:?}");

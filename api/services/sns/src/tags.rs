@@ -13,9 +13,7 @@ pub const TAGS_MAX: u32 = 50;
 /// The rules beyond the model's bounds.
 const RULES: &[Pass] = &[
     &[
-        (Rule::DistinctKeys, |_| {
-            invalid("Duplicated keys are not allowed.")
-        }),
+        (Rule::DistinctKeys, |_| invalid("Duplicated keys are not allowed.")),
         (Rule::CountMax(TAGS_MAX as usize), |_| errors::too_many_tags()),
         (Rule::KeySymbols(SYMBOLS), bad_symbol),
         (Rule::ValueSymbols(SYMBOLS), bad_symbol),
@@ -63,10 +61,7 @@ fn bad_symbol(_: Broken<'_>) -> ApiError {
 }
 
 fn system_tag(_: Broken<'_>) -> ApiError {
-    invalid_because(
-        "Tags",
-        "Caller is an end user and not allowed to mutate system tags",
-    )
+    invalid_because("Tags", "Caller is an end user and not allowed to mutate system tags")
 }
 
 fn check_key(key: &str, place: &str) -> Result<(), ApiError> {

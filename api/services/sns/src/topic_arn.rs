@@ -59,11 +59,7 @@ impl TopicRef {
 
     /// The caller's own topic of that name.
     pub fn own(caller: &Caller, name: TopicName) -> TopicRef {
-        TopicRef {
-            region: caller.region.clone(),
-            account: caller.account.clone(),
-            name,
-        }
+        TopicRef { region: caller.region.clone(), account: caller.account.clone(), name }
     }
 
     /// The topic's ARN.
@@ -145,25 +141,13 @@ mod tests {
         let few =
             |parts| format!("TopicArn Reason: An ARN must have at least 6 elements, not {parts}");
         for (text, rejection) in [
-            (
-                None,
-                "TopicArn Reason: no value for required parameter".to_owned(),
-            ),
+            (None, "TopicArn Reason: no value for required parameter".to_owned()),
             (Some(""), few(1)),
             (Some("randomstring"), few(1)),
             (Some("arn:aws:sns:us-east-1:news"), few(5)),
-            (
-                Some("arn:aws:sns:eu-west-1:000000000000:news"),
-                "TopicArn".to_owned(),
-            ),
-            (
-                Some("arn:aws:sqs:us-east-1:000000000000:news"),
-                "TopicArn".to_owned(),
-            ),
-            (
-                Some("arn:aws:sns:us-east-1:000000000000:a:b"),
-                "TopicArn".to_owned(),
-            ),
+            (Some("arn:aws:sns:eu-west-1:000000000000:news"), "TopicArn".to_owned()),
+            (Some("arn:aws:sqs:us-east-1:000000000000:news"), "TopicArn".to_owned()),
+            (Some("arn:aws:sns:us-east-1:000000000000:a:b"), "TopicArn".to_owned()),
         ] {
             let error = TopicRef::parse(text, "TopicArn", &caller()).unwrap_err();
             assert_eq!(error, invalid(&rejection), "{text:?}");
@@ -172,10 +156,7 @@ mod tests {
 
     #[test]
     fn without_credentials_the_arn_says_the_region() {
-        let caller = Caller {
-            access_key: None,
-            ..caller()
-        };
+        let caller = Caller { access_key: None, ..caller() };
         let arn = Some("arn:aws:sns:eu-west-1:000000000000:news");
         assert!(TopicRef::parse(arn, "TopicArn", &caller).is_ok());
     }

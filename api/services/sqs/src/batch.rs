@@ -19,9 +19,7 @@ impl EntryId {
     /// Parses an entry id.
     pub fn parse(text: String) -> Option<EntryId> {
         let valid = (1..=ID_LENGTH_MAX).contains(&text.len())
-            && text
-                .bytes()
-                .all(|b| b.is_ascii_alphanumeric() || b == b'_' || b == b'-');
+            && text.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'_' || b == b'-');
         valid.then_some(EntryId(text))
     }
 
@@ -116,10 +114,7 @@ pub struct BatchOutput<T> {
 
 impl<T> Default for BatchOutput<T> {
     fn default() -> BatchOutput<T> {
-        BatchOutput {
-            successful: Vec::new(),
-            failed: Vec::new(),
-        }
+        BatchOutput { successful: Vec::new(), failed: Vec::new() }
     }
 }
 

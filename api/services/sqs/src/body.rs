@@ -28,11 +28,7 @@ pub fn bad_character(text: &[u8]) -> Option<BadCharacter> {
     let at = blocks.find_map(|(number, block)| {
         let begin = number * BLOCK_BYTES;
         let mut places = begin..begin + block.len();
-        if is_plain(block) {
-            None
-        } else {
-            places.find(is_bad)
-        }
+        if is_plain(block) { None } else { places.find(is_bad) }
     })?;
     let rest = std::str::from_utf8(&text[at..]).unwrap_or("\u{fffd}");
     rest.chars().next().map(BadCharacter)

@@ -30,10 +30,7 @@ pub fn target_denies(redrive_policy: &str) -> ApiError {
     let policy = Redrive::read(redrive_policy).map_or_else(
         || redrive_policy.to_owned(),
         |policy| {
-            let Redrive {
-                receives_max,
-                target,
-            } = policy;
+            let Redrive { receives_max, target } = policy;
             format!("RedrivePolicy(maxReceiveCount={receives_max}, deadLetterTargetArn={target})")
         },
     );

@@ -118,10 +118,7 @@ pub(crate) fn invalid_batch_entry_id() -> ApiError {
 
 /// [`INVALID_ADDRESS`].
 pub(crate) fn invalid_address(url: &str) -> ApiError {
-    ApiError::new(
-        &INVALID_ADDRESS,
-        format!("The address {url} is not valid for this endpoint."),
-    )
+    ApiError::new(&INVALID_ADDRESS, format!("The address {url} is not valid for this endpoint."))
 }
 
 /// [`INVALID_ATTRIBUTE_NAME`].
@@ -146,10 +143,7 @@ pub(crate) fn two_kinds_of_encryption() -> ApiError {
 
 /// [`INVALID_ATTRIBUTE_VALUE`].
 pub(crate) fn invalid_attribute_value(name: &str) -> ApiError {
-    ApiError::new(
-        &INVALID_ATTRIBUTE_VALUE,
-        format!("Invalid value for the parameter {name}."),
-    )
+    ApiError::new(&INVALID_ATTRIBUTE_VALUE, format!("Invalid value for the parameter {name}."))
 }
 
 /// [`INVALID_ATTRIBUTE_VALUE`] with a reason.
@@ -183,10 +177,7 @@ pub(crate) fn bad_character_in_attribute(attribute: &str, bad: BadCharacter) -> 
 /// [`EMPTY_VALUE`]: the entry at `place`, from 1, has no such member, or an empty one. `entry` is
 /// the query protocol's name for an entry.
 pub(crate) fn empty_value(entry: &str, place: usize, member: &str) -> ApiError {
-    ApiError::new(
-        &EMPTY_VALUE,
-        format!("No Value Found for {entry}.{place}.{member}."),
-    )
+    ApiError::new(&EMPTY_VALUE, format!("No Value Found for {entry}.{place}.{member}."))
 }
 
 /// Converts an entry's error into the error for the whole batch.
@@ -205,10 +196,7 @@ pub fn message_not_inflight() -> ApiError {
 
 /// [`OVER_LIMIT`]: the queue has as many messages in flight as it may have.
 pub fn too_many_in_flight() -> ApiError {
-    ApiError::new(
-        &OVER_LIMIT,
-        "The number of in flight messages has reached its limit.",
-    )
+    ApiError::new(&OVER_LIMIT, "The number of in flight messages has reached its limit.")
 }
 
 /// This attempt id was used before, and the messages of that receive have changed since.
@@ -306,19 +294,12 @@ pub fn total_visibility_too_long(visibility_timeout: impl Display) -> ApiError {
 
 /// [`REQUEST_THROTTLED`].
 pub fn request_throttled() -> ApiError {
-    ApiError::new(
-        &REQUEST_THROTTLED,
-        "The request was denied due to request throttling.",
-    )
+    ApiError::new(&REQUEST_THROTTLED, "The request was denied due to request throttling.")
 }
 
 /// A message is longer than its queue allows. AWS has another message for it in a batch.
 pub fn message_too_long(bytes_max: usize, in_batch: bool) -> ApiError {
-    let what = if in_batch {
-        "cannot be validated"
-    } else {
-        "are invalid"
-    };
+    let what = if in_batch { "cannot be validated" } else { "are invalid" };
     let message = format!(
         "One or more parameters {what}. Reason: Message must be shorter than {bytes_max} bytes."
     );
@@ -327,11 +308,7 @@ pub fn message_too_long(bytes_max: usize, in_batch: bool) -> ApiError {
 
 /// A message to a FIFO queue has no group. AWS has another code for it in a batch.
 pub(crate) fn message_group_missing(in_batch: bool) -> ApiError {
-    let spec = if in_batch {
-        &INVALID_PARAMETER_VALUE
-    } else {
-        &MISSING_PARAMETER
-    };
+    let spec = if in_batch { &INVALID_PARAMETER_VALUE } else { &MISSING_PARAMETER };
     ApiError::new(spec, "The request must contain the parameter MessageGroupId.")
 }
 
@@ -388,10 +365,7 @@ pub(crate) fn system_tag() -> ApiError {
 
 /// A queue would have too many tags.
 pub fn too_many_tags(queue: &str) -> ApiError {
-    ApiError::new(
-        &INVALID_PARAMETER_VALUE,
-        format!("Too many tags added for queue {queue}."),
-    )
+    ApiError::new(&INVALID_PARAMETER_VALUE, format!("Too many tags added for queue {queue}."))
 }
 
 /// A message attribute breaks a rule.
@@ -413,10 +387,7 @@ pub fn no_such_move_task() -> ApiError {
 
 /// The task handle was not issued by Millrace.
 pub(crate) fn task_handle_is_invalid() -> ApiError {
-    ApiError::new(
-        &INVALID_PARAMETER_VALUE,
-        "Value for parameter TaskHandle is invalid.",
-    )
+    ApiError::new(&INVALID_PARAMETER_VALUE, "Value for parameter TaskHandle is invalid.")
 }
 
 /// The source of a move task must be a dead-letter queue.

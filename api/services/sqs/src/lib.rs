@@ -63,12 +63,7 @@ const MEMBERS: &[Member] = &[
     Member::list("MessageAttributeNames", "MessageAttributeName"),
     Member::map("MessageAttributes", "MessageAttribute", "Name", "Value"),
     Member::list("MessageSystemAttributeNames", "MessageSystemAttributeName"),
-    Member::map(
-        "MessageSystemAttributes",
-        "MessageSystemAttribute",
-        "Name",
-        "Value",
-    ),
+    Member::map("MessageSystemAttributes", "MessageSystemAttribute", "Name", "Value"),
     Member::list("Messages", "Message"),
     Member::list("QueueUrls", "QueueUrl"),
     Member::list("StringListValues", "StringListValue"),

@@ -146,10 +146,7 @@ impl OutgoingMessage {
     /// The second step of validation: against the queue.
     pub fn prepare(self, queue: &QueueSettings, by: SentBy) -> Result<PreparedMessage, ApiError> {
         if self.size() > queue.message_bytes_max {
-            return Err(errors::message_too_long(
-                queue.message_bytes_max,
-                by == SentBy::Batch,
-            ));
+            return Err(errors::message_too_long(queue.message_bytes_max, by == SentBy::Batch));
         }
         let delay_ms = self.delay_ms(queue)?;
         let digests = self.digests();
@@ -157,11 +154,7 @@ impl OutgoingMessage {
         let deduplication_id = self.deduplication_id(queue)?;
         Ok(PreparedMessage {
             body: self.body,
-            attributes: self
-                .attributes
-                .into_iter()
-                .map(MessageAttribute::into_received)
-                .collect(),
+            attributes: self.attributes.into_iter().map(MessageAttribute::into_received).collect(),
             trace_header: self.trace_header,
             delay_ms,
             group: self.group.unwrap_or_default(),

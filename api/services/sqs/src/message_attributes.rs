@@ -42,11 +42,7 @@ impl MessageAttribute {
     /// The wire field of the value, determined by the type's first part.
     pub fn transport(&self) -> Transport {
         let base = self.data_type.split('.').next();
-        if base == Some("Binary") {
-            Transport::Binary
-        } else {
-            Transport::Text
-        }
+        if base == Some("Binary") { Transport::Binary } else { Transport::Text }
     }
 
     /// The attribute as receivers get it: numbers in plain notation.
@@ -104,11 +100,7 @@ impl ValueOutput {
             Transport::Text => (Some(Text(value)), None),
             Transport::Binary => (None, Some(Blob(value))),
         };
-        ValueOutput {
-            string_value,
-            binary_value,
-            data_type: attribute.data_type.clone(),
-        }
+        ValueOutput { string_value, binary_value, data_type: attribute.data_type.clone() }
     }
 }
 
@@ -136,9 +128,7 @@ pub(crate) fn check_system(
     let mut header = None;
     for (name, value) in wire.unwrap_or_default() {
         if name != trace_header::NAME {
-            return Err(invalid(format!(
-                "Message system attribute name '{name}' is invalid."
-            )));
+            return Err(invalid(format!("Message system attribute name '{name}' is invalid.")));
         }
         header = Some(check_value("Message system attribute", name, value)?);
     }
@@ -148,10 +138,8 @@ pub(crate) fn check_system(
 /// The rules and their error messages are those of `message-attribute-name-rules-rejected` in AWS's
 /// emulator evaluation suite. Letters may be of any script.
 fn check_name(name: &str) -> Result<(), ApiError> {
-    let begins = |prefix: &str| {
-        name.get(..prefix.len())
-            .is_some_and(|p| p.eq_ignore_ascii_case(prefix))
-    };
+    let begins =
+        |prefix: &str| name.get(..prefix.len()).is_some_and(|p| p.eq_ignore_ascii_case(prefix));
     let is_allowed = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-' | '.');
     let rejection = if name.is_empty() {
         "The request must contain non-empty message attribute name.".to_owned()
@@ -235,14 +223,8 @@ fn check_value(kind: &str, name: String, wire: ValueWire) -> Result<MessageAttri
              prefixes: Binary, Number, String."
         ))
     })?;
-    let text = wire
-        .string_value
-        .map(Bytes::from)
-        .filter(|value| !value.is_empty());
-    let binary = wire
-        .binary_value
-        .map(|blob| blob.0)
-        .filter(|value| !value.is_empty());
+    let text = wire.string_value.map(Bytes::from).filter(|value| !value.is_empty());
+    let binary = wire.binary_value.map(|blob| blob.0).filter(|value| !value.is_empty());
     let (value, other) = match base {
         Base::Binary => (binary, text),
         Base::Number | Base::String => (text, binary),
@@ -261,11 +243,7 @@ fn check_value(kind: &str, name: String, wire: ValueWire) -> Result<MessageAttri
     if base != Base::Binary {
         check_text(&name, base, &value)?;
     }
-    Ok(MessageAttribute {
-        name,
-        data_type,
-        value,
-    })
+    Ok(MessageAttribute { name, data_type, value })
 }
 
 fn check_text(name: &str, base: Base, value: &[u8]) -> Result<(), ApiError> {

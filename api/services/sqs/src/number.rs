@@ -8,9 +8,8 @@ const EXPONENT_MAX: u32 = 400;
 
 /// Whether a string is a decimal number, perhaps with a fraction and an exponent.
 pub fn is_number(text: &str) -> bool {
-    let spelled = text
-        .bytes()
-        .all(|b| b.is_ascii_digit() || matches!(b, b'+' | b'-' | b'.' | b'e' | b'E'));
+    let spelled =
+        text.bytes().all(|b| b.is_ascii_digit() || matches!(b, b'+' | b'-' | b'.' | b'e' | b'E'));
     spelled && text.parse::<f64>().is_ok_and(f64::is_finite)
 }
 

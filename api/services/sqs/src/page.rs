@@ -35,11 +35,7 @@ impl PageRequest {
     pub(super) fn of(&self, parts: &[&str]) -> Result<Page, ApiError> {
         let list = List::of(parts);
         let after = self.token.as_deref().map(|token| list.open(token));
-        Ok(Page {
-            list,
-            results_max: self.results_max,
-            after: after.transpose().map_err(reject)?,
-        })
+        Ok(Page { list, results_max: self.results_max, after: after.transpose().map_err(reject)? })
     }
 }
 

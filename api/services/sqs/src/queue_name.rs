@@ -18,9 +18,7 @@ impl QueueName {
         let stem = text.strip_suffix(FIFO_SUFFIX).unwrap_or(text);
         let valid = !stem.is_empty()
             && text.len() <= LENGTH_MAX
-            && stem
-                .bytes()
-                .all(|b| b.is_ascii_alphanumeric() || b == b'_' || b == b'-');
+            && stem.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'_' || b == b'-');
         valid.then(|| QueueName(text.to_owned()))
     }
 

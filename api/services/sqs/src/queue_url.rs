@@ -69,20 +69,12 @@ impl QueueRef {
         if caller.access_key.is_some() && region != caller.region {
             return Err(errors::queue_does_not_exist());
         }
-        Ok(QueueRef {
-            region,
-            account,
-            name,
-        })
+        Ok(QueueRef { region, account, name })
     }
 
     /// The caller's own queue of that name.
     pub fn of(caller: &Caller, name: QueueName) -> QueueRef {
-        QueueRef {
-            region: caller.region.clone(),
-            account: caller.account.clone(),
-            name,
-        }
+        QueueRef { region: caller.region.clone(), account: caller.account.clone(), name }
     }
 
     /// The queue's URL for a client that reaches the service there.

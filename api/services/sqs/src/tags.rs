@@ -11,17 +11,11 @@ pub use api_wire::tags::Tags;
 pub const TAGS_MAX: u32 = 50;
 const SYMBOLS: &str = "_.:/=+-@'";
 const RULES: &[Pass] = &[&[
-    (Rule::CountMax(TAGS_MAX as usize), |at| {
-        errors::too_many_tags(at.resource)
-    }),
-    (Rule::KeyLengthMax(KEY_LENGTH_MAX), |_| {
-        bad_length("keys", 1, KEY_LENGTH_MAX)
-    }),
+    (Rule::CountMax(TAGS_MAX as usize), |at| errors::too_many_tags(at.resource)),
+    (Rule::KeyLengthMax(KEY_LENGTH_MAX), |_| bad_length("keys", 1, KEY_LENGTH_MAX)),
     (Rule::NoReservedPrefixInAnyCase, |_| errors::system_tag()),
     (Rule::KeySymbols(SYMBOLS), |_| bad_symbol("keys")),
-    (Rule::ValueLengthMax(VALUE_LENGTH_MAX), |_| {
-        bad_length("values", 0, VALUE_LENGTH_MAX)
-    }),
+    (Rule::ValueLengthMax(VALUE_LENGTH_MAX), |_| bad_length("values", 0, VALUE_LENGTH_MAX)),
     (Rule::ValueSymbols(SYMBOLS), |_| bad_symbol("values")),
 ]];
 

@@ -27,15 +27,8 @@ mod tests {
     fn a_trace_has_a_root() {
         let root = "Root=1-5759e988-bd862e3fe1be46a994272793";
         assert!(is_trace(root));
-        assert!(is_trace(&format!(
-            "Self=1-x; {root};Parent=53995c3f42cd8ad8;Sampled=1"
-        )));
-        for other in [
-            "",
-            "not-a-trace-header",
-            "Root=1-5759e988",
-            "Parent=53995c3f42cd8ad8",
-        ] {
+        assert!(is_trace(&format!("Self=1-x; {root};Parent=53995c3f42cd8ad8;Sampled=1")));
+        for other in ["", "not-a-trace-header", "Root=1-5759e988", "Parent=53995c3f42cd8ad8"] {
             assert!(!is_trace(other), "{other:?}");
         }
     }

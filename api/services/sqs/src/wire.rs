@@ -16,9 +16,7 @@ pub struct OnlyQueue {
 
 /// A member that must be there and not be empty.
 pub(super) fn required(value: Option<String>, member: &str) -> Result<String, ApiError> {
-    value
-        .filter(|text| !text.is_empty())
-        .ok_or_else(|| error::missing_parameter(member))
+    value.filter(|text| !text.is_empty()).ok_or_else(|| error::missing_parameter(member))
 }
 
 /// The queue that an operation is for.

@@ -46,11 +46,7 @@ impl Attributes {
             "The source identity is invalid."
         } else {
             let transitive_keys = transitive_keys.iter().cloned().collect();
-            return Ok(Attributes {
-                tags,
-                transitive_keys,
-                source_identity,
-            });
+            return Ok(Attributes { tags, transitive_keys, source_identity });
         };
         Err(ApiError::new(&INVALID_VALUE, message))
     }
@@ -89,10 +85,7 @@ const TAG_RULES: Pass = &[
 ];
 
 fn invalid_tag(at: tags::Broken<'_>) -> ApiError {
-    ApiError::new(
-        &INVALID_VALUE,
-        format!("The session tag {:?} is invalid.", at.key),
-    )
+    ApiError::new(&INVALID_VALUE, format!("The session tag {:?} is invalid.", at.key))
 }
 
 fn fold<'a>(keys: impl Iterator<Item = &'a String>) -> BTreeSet<String> {

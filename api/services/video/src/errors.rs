@@ -5,9 +5,8 @@ use api_wire::error::{ApiError, ErrorSpec};
 use crate::generated::specs;
 
 /// A denial by IAM has the status 403, as in other REST services. The model lists 401.
-pub(crate) static DENIED: ErrorSpec = ErrorSpec::sender("AccessDeniedException")
-    .rest_members(&["Message"])
-    .status(403);
+pub(crate) static DENIED: ErrorSpec =
+    ErrorSpec::sender("AccessDeniedException").rest_members(&["Message"]).status(403);
 
 /// `InvalidArgumentException`.
 pub fn invalid(message: impl Into<String>) -> ApiError {

@@ -42,10 +42,7 @@ fn page(table: &TableRef, find: &Find) -> Result<Page, ApiError> {
 }
 
 fn description(table: &TableRef, settings: TableSettings) -> TableDescription {
-    let contents = Contents {
-        items: 1,
-        bytes: ITEM.len() as u64,
-    };
+    let contents = Contents { items: 1, bytes: ITEM.len() as u64 };
     TableDescription::new(table, settings, CREATED_MS, contents)
 }
 
@@ -122,9 +119,7 @@ impl Server {
         if outcomes.iter().all(Result::is_ok) {
             return self.reply(&Done {});
         }
-        let reasons = outcomes
-            .iter()
-            .map(|outcome| Reason::of(outcome.as_ref().copied()));
+        let reasons = outcomes.iter().map(|outcome| Reason::of(outcome.as_ref().copied()));
         let reasons: Vec<Reason> = reasons.collect::<Result<_, _>>()?;
         Err(transaction::canceled(&reasons))
     }

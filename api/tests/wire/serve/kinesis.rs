@@ -190,10 +190,7 @@ impl Server {
                     consumer: i.consumer,
                 });
                 let consumer = known(&i.consumer.id)?;
-                self.reply(&DescribeStreamConsumerOutput::new(
-                    consumer,
-                    ConsumerStatus::Active,
-                ))
+                self.reply(&DescribeStreamConsumerOutput::new(consumer, ConsumerStatus::Active))
             }
             Operation::RegisterStreamConsumer => {
                 decode!(self, i: OnStream<RegisterStreamConsumerInput> => {
@@ -342,10 +339,7 @@ impl Server {
         if input.iterator.shard == 0 {
             return self.reply(&GetRecordsOutput::end(vec![child()]));
         }
-        let next = ShardIterator {
-            from: 1,
-            ..input.iterator
-        };
+        let next = ShardIterator { from: 1, ..input.iterator };
         self.reply(&GetRecordsOutput::new(vec![record()], &next, 0))
     }
 
@@ -370,10 +364,7 @@ impl Server {
             if record.hash_key == Some(HashKey::MAX) {
                 return errors::throughput_exceeded(ShardId(1), &input.stream).into();
             }
-            Outcome::Put {
-                sequence_number: number(index),
-                shard_id: ShardId(1),
-            }
+            Outcome::Put { sequence_number: number(index), shard_id: ShardId(1) }
         });
         self.reply(&PutRecordsOutput::new(outcomes.collect(), None))
     }
@@ -439,9 +430,7 @@ fn shards(after: Option<ShardId>) -> impl Iterator<Item = Shard> {
         shard(ShardId(1), halves[0], Some(ShardId(0))),
         shard(ShardId(2), halves[1], Some(ShardId(0))),
     ];
-    shards
-        .into_iter()
-        .filter(move |shard| Some(shard.shard_id) > after)
+    shards.into_iter().filter(move |shard| Some(shard.shard_id) > after)
 }
 
 fn child() -> ChildShard {
@@ -453,12 +442,7 @@ fn child() -> ChildShard {
 }
 
 fn number(index: u64) -> SequenceNumber {
-    SequenceNumber {
-        born_seconds: 1_700_000_000,
-        index,
-        arrived_seconds: 1_700_000_060,
-        shard: 1,
-    }
+    SequenceNumber { born_seconds: 1_700_000_000, index, arrived_seconds: 1_700_000_060, shard: 1 }
 }
 
 fn record() -> Record {
@@ -472,11 +456,7 @@ fn record() -> Record {
 }
 
 fn consumer(stream: &StreamRef, name: &str) -> ConsumerRef {
-    ConsumerRef {
-        stream: stream.clone(),
-        name: name.to_owned(),
-        created_seconds: 1_700_000_060,
-    }
+    ConsumerRef { stream: stream.clone(), name: name.to_owned(), created_seconds: 1_700_000_060 }
 }
 
 /// All consumers but one exist.
@@ -494,9 +474,5 @@ fn tags_of_all() -> Tags {
 }
 
 fn commitment(status: CommitmentStatus) -> Option<Commitment> {
-    Some(Commitment {
-        status,
-        started_at: None,
-        ended_at: None,
-    })
+    Some(Commitment { status, started_at: None, ended_at: None })
 }

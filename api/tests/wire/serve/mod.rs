@@ -60,21 +60,12 @@ pub(crate) struct Served {
 pub(crate) fn serve(head: &Parts, body: &Bytes) -> Served {
     match recognise(head, body).and_then(Recognised::authenticate) {
         Ok(call) => {
-            let mut server = Server {
-                decoded: vec![format!("{:?}", call.caller)],
-                call,
-            };
+            let mut server = Server { decoded: vec![format!("{:?}", call.caller)], call };
             let answer = server.dispatch();
             let response = answer.unwrap_or_else(|error| server.call.fail(&error, REQUEST_ID));
-            Served {
-                decoded: server.decoded,
-                response,
-            }
+            Served { decoded: server.decoded, response }
         }
-        Err(rejected) => Served {
-            decoded: Vec::new(),
-            response: rejected.respond(REQUEST_ID),
-        },
+        Err(rejected) => Served { decoded: Vec::new(), response: rejected.respond(REQUEST_ID) },
     }
 }
 
@@ -89,11 +80,7 @@ fn task_handle(source: QueueArn) -> TaskHandle {
 }
 
 fn known_task(task: &TaskHandle) -> Result<(), ApiError> {
-    if task.id == MESSAGE_ID.0 {
-        Ok(())
-    } else {
-        Err(errors::no_such_move_task())
-    }
+    if task.id == MESSAGE_ID.0 { Ok(()) } else { Err(errors::no_such_move_task()) }
 }
 
 struct Server {
@@ -250,15 +237,9 @@ impl Server {
     fn get_queue_url(&mut self) -> Answer {
         let input: sqs::get_queue_url::Input = self.decode()?;
         let account = input.owner.unwrap_or_else(|| self.call.caller.account.clone());
-        let queue = QueueRef {
-            region: self.call.caller.region.clone(),
-            account,
-            name: input.name,
-        };
+        let queue = QueueRef { region: self.call.caller.region.clone(), account, name: input.name };
         exists(&queue)?;
-        self.reply(&sqs::get_queue_url::Output {
-            queue_url: queue.url(&endpoint()),
-        })
+        self.reply(&sqs::get_queue_url::Output { queue_url: queue.url(&endpoint()) })
     }
 
     fn list_queues(&mut self) -> Answer {
@@ -269,9 +250,7 @@ impl Server {
         let after = page.after().unwrap_or_default().to_owned();
         let names = names.into_iter().filter(|name| name.starts_with(&input.prefix));
         let names = names.filter(|name| *name > after.as_str());
-        self.reply(&sqs::list_queues::Output::new(&page, names, |name| {
-            self.url(&account, name)
-        }))
+        self.reply(&sqs::list_queues::Output::new(&page, names, |name| self.url(&account, name)))
     }
 
     fn list_dead_letter_source_queues(&mut self) -> Answer {
@@ -285,11 +264,9 @@ impl Server {
         };
         let names = names.iter().copied().filter(|name| *name > after.as_str());
         let owner = &input.queue.account;
-        self.reply(&sqs::list_dead_letter_source_queues::Output::new(
-            &page,
-            names,
-            |name| self.url(owner, name),
-        ))
+        self.reply(&sqs::list_dead_letter_source_queues::Output::new(&page, names, |name| {
+            self.url(owner, name)
+        }))
     }
 
     fn list_message_move_tasks(&mut self) -> Answer {
@@ -319,9 +296,7 @@ impl Server {
         let tasks = [running, failed].into_iter();
         let known = input.source.0.name.as_str() == "dead";
         let results = tasks.take(input.results_max as usize).filter(|_| known);
-        self.reply(&sqs::list_message_move_tasks::Output {
-            results: results.collect(),
-        })
+        self.reply(&sqs::list_message_move_tasks::Output { results: results.collect() })
     }
 
     fn tag_queue(&mut self) -> Answer {
@@ -356,11 +331,7 @@ impl Server {
         let message =
             message.prepare(&QueueSettings::of(&exists(&input.queue)?), SentBy::Single)?;
         self.prepared(&message);
-        self.reply(&sqs::send_message::Output::new(
-            message.digests,
-            MESSAGE_ID,
-            sequence,
-        ))
+        self.reply(&sqs::send_message::Output::new(message.digests, MESSAGE_ID, sequence))
     }
 
     fn send_message_batch(&mut self) -> Answer {
@@ -411,16 +382,12 @@ fn failure(queue: &str) -> Option<ApiError> {
         "full" => errors::too_many_in_flight(),
         "attempted" => errors::attempt_not_retryable("try-1"),
         "visible-again" => errors::message_not_inflight(),
-        "gone" => errors::message_does_not_exist(ReceiptHandle {
-            group: 7,
-            sequence: 41,
-            delivery: 2,
-        }),
-        "expired" => errors::receipt_handle_expired(ReceiptHandle {
-            group: 7,
-            sequence: 41,
-            delivery: 2,
-        }),
+        "gone" => {
+            errors::message_does_not_exist(ReceiptHandle { group: 7, sequence: 41, delivery: 2 })
+        }
+        "expired" => {
+            errors::receipt_handle_expired(ReceiptHandle { group: 7, sequence: 41, delivery: 2 })
+        }
         "half-a-day" => errors::total_visibility_too_long(43_200),
         "shared" => errors::label_exists("send-1"),
         "unshared" => errors::no_such_label("send-1"),
@@ -454,10 +421,8 @@ fn exists(queue: &QueueRef) -> Result<Map, ApiError> {
         "sealed" => &[("KmsMasterKeyId", "alias/aws/sqs")],
         _ => &[],
     };
-    let given = given
-        .iter()
-        .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
-        .collect();
+    let given =
+        given.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
     Ok(attributes::complete(&given, queue.name.is_fifo()))
 }
 
@@ -468,9 +433,7 @@ fn tags(queue: &QueueRef) -> Tags {
         _ => &[],
     };
     let pairs = pairs.iter();
-    pairs
-        .map(|(key, value)| ((*key).to_owned(), (*value).to_owned()))
-        .collect()
+    pairs.map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect()
 }
 
 fn sequence(queue: &QueueRef) -> Option<SequenceNumber> {
@@ -485,11 +448,7 @@ fn delivered(queue: &QueueRef) -> Delivered {
     };
     let fifo = queue.name.is_fifo();
     Delivered {
-        receipt: ReceiptHandle {
-            group: 7,
-            sequence: 41,
-            delivery: 2,
-        },
+        receipt: ReceiptHandle { group: 7, sequence: 41, delivery: 2 },
         message_id: MESSAGE_ID,
         body: Bytes::from_static("<one> & \"two\"\r\n\té".as_bytes()),
         attributes: vec![

@@ -76,10 +76,7 @@ impl Server {
             Some((application, attributes))
         });
         let listed = listed.filter(|(application, _)| Some(application) > input.page.after());
-        self.reply(&platform::list_platform_applications::Output::new(
-            &input.page,
-            listed,
-        ))
+        self.reply(&platform::list_platform_applications::Output::new(&input.page, listed))
     }
 
     fn list_endpoints(&mut self) -> Answer {
@@ -91,9 +88,7 @@ impl Server {
             (number, endpoint, device(&format!("token-{number}")))
         });
         let page = &input.page;
-        self.reply(&platform::list_endpoints_by_platform_application::Output::new(
-            page, listed,
-        ))
+        self.reply(&platform::list_endpoints_by_platform_application::Output::new(page, listed))
     }
 }
 

@@ -34,18 +34,13 @@ impl Server {
             }
             GetSMSSandboxAccountStatus => {
                 self.decode::<sms::get_sms_sandbox_account_status::Input>()?;
-                self.reply(&sms::get_sms_sandbox_account_status::Output {
-                    is_in_sandbox: true,
-                })
+                self.reply(&sms::get_sms_sandbox_account_status::Output { is_in_sandbox: true })
             }
             ListOriginationNumbers => self.list_origination_numbers(),
             ListPhoneNumbersOptedOut => {
                 let input: sms::list_phone_numbers_opted_out::Input = self.decode()?;
                 let numbers = numbers(input.page.after());
-                self.reply(&sms::list_phone_numbers_opted_out::Output::new(
-                    &input.page,
-                    numbers,
-                ))
+                self.reply(&sms::list_phone_numbers_opted_out::Output::new(&input.page, numbers))
             }
             ListSMSSandboxPhoneNumbers => {
                 let input: sms::list_sms_sandbox_phone_numbers::Input = self.decode()?;
@@ -53,10 +48,7 @@ impl Server {
                     verified: number.as_str().ends_with('1'),
                     number,
                 });
-                self.reply(&sms::list_sms_sandbox_phone_numbers::Output::new(
-                    &input.page,
-                    numbers,
-                ))
+                self.reply(&sms::list_sms_sandbox_phone_numbers::Output::new(&input.page, numbers))
             }
             OptInPhoneNumber => {
                 self.decode::<sms::opt_in_phone_number::Input>()?;

@@ -98,11 +98,7 @@ impl Server {
                 input.check_with(&TopicSettings::of(&exists(&input.topic)?))?;
                 let pending = input.endpoint.protocol.needs_confirmation();
                 let subscription = subscription(&input.topic, 1);
-                self.reply(&sns::subscribe::Output::new(
-                    &subscription,
-                    pending,
-                    input.return_arn,
-                ))
+                self.reply(&sns::subscribe::Output::new(&subscription, pending, input.return_arn))
             }
             TagResource => {
                 let input: sns::tag_resource::Input = self.decode()?;
@@ -132,11 +128,7 @@ impl Server {
     fn get_topic_attributes(&mut self) -> Answer {
         let input: sns::get_topic_attributes::Input = self.decode()?;
         let attributes = exists(&input.topic)?;
-        let counts = SubscriptionCounts {
-            confirmed: 2,
-            pending: 1,
-            deleted: 0,
-        };
+        let counts = SubscriptionCounts { confirmed: 2, pending: 1, deleted: 0 };
         let archive = TopicSettings::of(&attributes).archive_ms;
         let begin = archive.and_then(|_| Timestamp::from_millis(1_700_000_000_123));
         let attributes = topic_attributes::shown(&input.topic, &attributes, counts, begin);
@@ -253,10 +245,7 @@ fn tagged(topic: &TopicRef) -> Result<(), ApiError> {
 }
 
 fn subscription(topic: &TopicRef, number: u8) -> SubscriptionRef {
-    SubscriptionRef {
-        topic: topic.clone(),
-        id: SubscriptionId([number; 16]),
-    }
+    SubscriptionRef { topic: topic.clone(), id: SubscriptionId([number; 16]) }
 }
 
 /// The subscriptions of a topic: a queue, and an address that is yet to be confirmed.
@@ -265,16 +254,10 @@ fn listed(topic: &TopicRef) -> impl Iterator<Item = Listed> + use<> {
     let of = |number, protocol, address: &str, pending| Listed {
         subscription: subscription(topic, number),
         owner: topic.account.clone(),
-        endpoint: Endpoint {
-            protocol,
-            address: address.to_owned(),
-        },
+        endpoint: Endpoint { protocol, address: address.to_owned() },
         pending,
     };
-    let both = [
-        of(1, Protocol::Sqs, queue, false),
-        of(2, Protocol::Email, "a@example.com", true),
-    ];
+    let both = [of(1, Protocol::Sqs, queue, false), of(2, Protocol::Email, "a@example.com", true)];
     both.into_iter()
 }
 

@@ -17,11 +17,7 @@ impl Challenge {
     /// Reads all challenges of a header, and skips what is malformed.
     pub(super) fn all(header: &str) -> Vec<Challenge> {
         let mut challenges: Vec<Challenge> = Vec::new();
-        let mut rest = if header.len() <= HEADER_BYTES_MAX {
-            header
-        } else {
-            ""
-        };
+        let mut rest = if header.len() <= HEADER_BYTES_MAX { header } else { "" };
         loop {
             rest = rest.trim_start_matches([' ', '\t', ',']);
             if rest.is_empty() {
@@ -30,10 +26,7 @@ impl Challenge {
             let (name, after) = take_until(rest, &[' ', '\t', ',', '=']);
             let name = name.to_ascii_lowercase();
             let Some(after) = after.trim_start().strip_prefix('=') else {
-                challenges.push(Challenge {
-                    scheme: name,
-                    parameters: BTreeMap::new(),
-                });
+                challenges.push(Challenge { scheme: name, parameters: BTreeMap::new() });
                 rest = after;
                 continue;
             };

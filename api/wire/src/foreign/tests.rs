@@ -26,10 +26,7 @@ fn numbers_are_capped() {
     let token = access_token(br#"{"access_token":"t","expires_in":18446744073709551615}"#);
     assert_eq!(token, Some(("t".to_owned(), SPAN_MAX)));
     let price = |usd| text_price_usd(format!(r#"{{"priceInUSD":{usd}}}"#).as_bytes());
-    assert_eq!(
-        ["0.5", "1e300", "-1", "null"].map(price),
-        [0.5, PRICE_USD_MAX, 0.0, 0.0]
-    );
+    assert_eq!(["0.5", "1e300", "-1", "null"].map(price), [0.5, PRICE_USD_MAX, 0.0, 0.0]);
 }
 
 #[test]
@@ -39,13 +36,7 @@ fn an_error_of_a_function_is_told_from_its_result() {
     assert_eq!(error(raised).as_deref(), Some("KeyError"));
     let timeout = "Task timed out after 3.00 seconds";
     assert_eq!(error(timeout).as_deref(), Some(timeout));
-    for result in [
-        "",
-        "null",
-        r#"["a"]"#,
-        r#"{"a":{"errorType":"b"}}"#,
-        r#""Task timed out""#,
-    ] {
+    for result in ["", "null", r#"["a"]"#, r#"{"a":{"errorType":"b"}}"#, r#""Task timed out""#] {
         assert_eq!(error(result), None, "{result}");
     }
     let marked = header(HeaderName::from_static("x-amz-function-error"), "Unhandled");
@@ -77,10 +68,7 @@ fn digest_agrees_with_another_client() {
             format!(r#"Basic realm="b", Digest realm="r", opaque="o\"", nonce = abc{more}"#);
         let answer = authorization(URL, &offer).unwrap();
         let start = r#"Digest username="Aladdin", realm="r", nonce="abc", uri="/hook?a=b""#;
-        assert!(
-            answer.starts_with(&format!(r#"{start}, response="{response}""#)),
-            "{answer}"
-        );
+        assert!(answer.starts_with(&format!(r#"{start}, response="{response}""#)), "{answer}");
         assert!(answer.ends_with(r#"opaque="o\"""#), "{answer}");
     }
     assert_eq!(authorization(URL, "Digest realm=r, nonce=n, algorithm=CRC"), None);

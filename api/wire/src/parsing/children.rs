@@ -25,12 +25,7 @@ pub(super) struct Children<A, const JSON: bool> {
 
 impl<A, const JSON: bool> Children<A, JSON> {
     pub(super) fn new(access: A, role: Role) -> Self {
-        Children {
-            access,
-            role,
-            parent: mismatch::position(),
-            count: 0,
-        }
+        Children { access, role, parent: mismatch::position(), count: 0 }
     }
 
     /// Charges the slots that the current child adds.

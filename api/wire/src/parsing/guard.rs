@@ -86,9 +86,7 @@ impl<'de, D: Deserializer<'de>, const JSON: bool> Deserializer<'de> for Guard<D,
         if JSON {
             self.0.deserialize_any(visitor).map_err(RewordedError)
         } else {
-            self.0
-                .deserialize_struct(name, fields, visitor)
-                .map_err(RewordedError)
+            self.0.deserialize_struct(name, fields, visitor).map_err(RewordedError)
         }
     }
 
@@ -113,10 +111,7 @@ impl<'de, D: Deserializer<'de>, const JSON: bool> Deserializer<'de> for Guard<D,
     ) -> Result<V::Value, Self::Error> {
         // Only timestamps are tagged, and they allocate nothing.
         if !JSON && name == CBOR_TAG {
-            return self
-                .0
-                .deserialize_enum(name, variants, visitor)
-                .map_err(RewordedError);
+            return self.0.deserialize_enum(name, variants, visitor).map_err(RewordedError);
         }
         self.deserialize_any(Variant(visitor))
     }
@@ -135,9 +130,7 @@ impl<'de, S: DeserializeSeed<'de>, const JSON: bool> DeserializeSeed<'de> for Gu
     type Value = S::Value;
 
     fn deserialize<D: Deserializer<'de>>(self, parser: D) -> Result<S::Value, D::Error> {
-        self.0
-            .deserialize(Guard::<D, JSON>(parser, self.1))
-            .map_err(inner_error)
+        self.0.deserialize(Guard::<D, JSON>(parser, self.1)).map_err(inner_error)
     }
 }
 
@@ -184,9 +177,7 @@ impl<'de, V: Visitor<'de>, const JSON: bool> Visitor<'de> for Guard<V, JSON> {
     strings! { visit_str(&str) visit_borrowed_str(&'de str) visit_string(String) }
 
     fn visit_some<D: Deserializer<'de>>(self, parser: D) -> Result<V::Value, D::Error> {
-        self.0
-            .visit_some(Guard::<D, JSON>(parser, self.1))
-            .map_err(inner_error)
+        self.0.visit_some(Guard::<D, JSON>(parser, self.1)).map_err(inner_error)
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, items: A) -> Result<V::Value, A::Error> {
@@ -194,15 +185,11 @@ impl<'de, V: Visitor<'de>, const JSON: bool> Visitor<'de> for Guard<V, JSON> {
         if self.1 == Role::Struct {
             return Err(inner_error(Error::invalid_type(Unexpected::Seq, &self)));
         }
-        self.0
-            .visit_seq(Children::<A, JSON>::new(items, self.1))
-            .map_err(inner_error)
+        self.0.visit_seq(Children::<A, JSON>::new(items, self.1)).map_err(inner_error)
     }
 
     fn visit_map<A: MapAccess<'de>>(self, entries: A) -> Result<V::Value, A::Error> {
-        self.0
-            .visit_map(Children::<A, JSON>::new(entries, self.1))
-            .map_err(inner_error)
+        self.0.visit_map(Children::<A, JSON>::new(entries, self.1)).map_err(inner_error)
     }
 }
 

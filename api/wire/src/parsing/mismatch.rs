@@ -110,10 +110,7 @@ impl<E: Error> Error for RewordedError<E> {
     }
 
     fn unknown_variant(_: &str, known: &'static [&'static str]) -> Self {
-        Self::custom(member_message(format_args!(
-            "must be one of {}",
-            known.join(", ")
-        )))
+        Self::custom(member_message(format_args!("must be one of {}", known.join(", "))))
     }
 
     fn unknown_field(_: &str, _: &'static [&'static str]) -> Self {

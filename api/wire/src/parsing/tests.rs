@@ -27,26 +27,14 @@ fn message(document: &str) -> String {
 fn type_errors_name_the_member_and_the_wire_type() {
     for (document, expected) in [
         ("[]", "The input must be an object, not a list."),
-        (
-            r#"{"Entries":{}}"#,
-            "The member Entries must be a list, not an object.",
-        ),
-        (
-            r#"{"Entries":["Skip",5]}"#,
-            "The member Entries[1] must be an object, not an integer.",
-        ),
+        (r#"{"Entries":{}}"#, "The member Entries must be a list, not an object."),
+        (r#"{"Entries":["Skip",5]}"#, "The member Entries[1] must be an object, not an integer."),
         (
             r#"{"Tags":{},"Entries":[{"Put":{"id":"7"}}]}"#,
             "The member Entries[0].Put.id must be an integer, not a string.",
         ),
-        (
-            r#"{"Entries":[{"Put":{}}]}"#,
-            "The member Entries[0].Put must have the member id.",
-        ),
-        (
-            r#"{"Entries":["Get"]}"#,
-            "The member Entries[0] must be one of Put, Skip.",
-        ),
+        (r#"{"Entries":[{"Put":{}}]}"#, "The member Entries[0].Put must have the member id."),
+        (r#"{"Entries":["Get"]}"#, "The member Entries[0] must be one of Put, Skip."),
         (
             r#"{"Tags":{"a":true,"b":1.5}}"#,
             "The member Tags.b must be a boolean, not a floating-point number.",

@@ -70,10 +70,6 @@ impl<'a> ErrorObject<'a> {
             Codec::AwsJson10 | Codec::RpcCbor => Cow::Owned(format!("{namespace}#{}", spec.shape)),
             _ => Cow::Borrowed(spec.shape),
         };
-        ErrorObject {
-            __type,
-            message: error.message(),
-            members: error.members(),
-        }
+        ErrorObject { __type, message: error.message(), members: error.members() }
     }
 }

@@ -170,8 +170,7 @@ impl<O: Operation> Call<O> {
         output: &T,
         request_id: &str,
     ) -> Response<Body> {
-        self.framing
-            .reply::<P, T>(self.operation.spec(), output, request_id)
+        self.framing.reply::<P, T>(self.operation.spec(), output, request_id)
     }
 
     /// A successful response that continues with events. `first` is the initial output. The first

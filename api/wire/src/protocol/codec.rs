@@ -99,11 +99,6 @@ impl Formats {
             }
             protocols = others;
         }
-        Formats {
-            json,
-            cbor,
-            query,
-            rest,
-        }
+        Formats { json, cbor, query, rest }
     }
 }

@@ -62,10 +62,7 @@ impl EventReader {
         message.advance(PRELUDE_BYTES);
         message.truncate(message.len() - CHECKSUM_BYTES);
         let headers = headers_of(message.split_to(headers)).ok_or_else(damaged)?;
-        Ok(Some(EventMessage {
-            headers,
-            payload: message,
-        }))
+        Ok(Some(EventMessage { headers, payload: message }))
     }
 }
 
@@ -108,10 +105,7 @@ mod tests {
             read.extend(reader.next_message().unwrap());
         }
         assert_eq!(read.len(), 2);
-        assert_eq!(
-            (read[0].header(":event-type"), &*read[0].payload),
-            (Some("Tick"), &b"{}"[..])
-        );
+        assert_eq!((read[0].header(":event-type"), &*read[0].payload), (Some("Tick"), &b"{}"[..]));
         assert_eq!((read[1].header(":event-type"), read[1].payload.len()), (None, 0));
     }
 
@@ -119,10 +113,7 @@ mod tests {
     fn what_is_no_event_stream_is_rejected() {
         let mut reader = EventReader::default();
         reader.add(b"HTTP/1.1 200 OK\r\n");
-        assert_eq!(
-            reader.next_message().unwrap_err().kind(),
-            io::ErrorKind::InvalidData
-        );
+        assert_eq!(reader.next_message().unwrap_err().kind(), io::ErrorKind::InvalidData);
         // A header that is longer than all headers.
         let mut reader = EventReader::default();
         let mut cut = message(&[("name", "text")], b"").to_vec();

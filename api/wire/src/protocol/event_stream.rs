@@ -93,9 +93,7 @@ const TEXT: u8 = 7;
 
 /// One message. Names and values of headers are short: all are ours.
 pub(super) fn message(headers: &[(&str, &str)], payload: &[u8]) -> Bytes {
-    let lengths = headers
-        .iter()
-        .map(|(name, value)| HEADER_BYTES + name.len() + value.len());
+    let lengths = headers.iter().map(|(name, value)| HEADER_BYTES + name.len() + value.len());
     let headers_bytes: usize = lengths.sum();
     let bytes = FRAMING_BYTES + headers_bytes + payload.len();
     let mut message = BytesMut::with_capacity(bytes);

@@ -156,10 +156,7 @@ impl Framing {
 
     /// The names of the operation's lists and maps.
     pub(super) fn members(self, operation: &'static OperationSpec) -> Members {
-        Members {
-            operation: operation.members,
-            service: self.service.members,
-        }
+        Members { operation: operation.members, service: self.service.members }
     }
 
     /// Encodes a structure in the object format of the caller's protocol. Returns `None` if the

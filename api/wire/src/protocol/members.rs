@@ -37,12 +37,7 @@ pub enum Kind {
 impl Member {
     /// A list.
     pub const fn list(name: &'static str, item: &'static str) -> Member {
-        Member {
-            name,
-            item,
-            kind: Kind::List,
-            wrapped: false,
-        }
+        Member { name, item, kind: Kind::List, wrapped: false }
     }
 
     /// A map.
@@ -52,28 +47,17 @@ impl Member {
         key: &'static str,
         value: &'static str,
     ) -> Member {
-        Member {
-            name,
-            item,
-            kind: Kind::Map { key, value },
-            wrapped: false,
-        }
+        Member { name, item, kind: Kind::Map { key, value }, wrapped: false }
     }
 
     /// A list that wraps its items.
     pub const fn wrapped_list(name: &'static str) -> Member {
-        Member {
-            wrapped: true,
-            ..Member::list(name, "member")
-        }
+        Member { wrapped: true, ..Member::list(name, "member") }
     }
 
     /// A map that wraps its pairs.
     pub const fn wrapped_map(name: &'static str, key: &'static str, value: &'static str) -> Member {
-        Member {
-            wrapped: true,
-            ..Member::map(name, "entry", key, value)
-        }
+        Member { wrapped: true, ..Member::map(name, "entry", key, value) }
     }
 
     /// The prefix of the member's keys in a form.
@@ -94,10 +78,7 @@ pub struct Members {
 impl Members {
     /// The row of the member `name`.
     pub fn get(&self, name: &str) -> Option<&'static Member> {
-        self.operation
-            .iter()
-            .chain(self.service)
-            .find(|member| member.name == name)
+        self.operation.iter().chain(self.service).find(|member| member.name == name)
     }
 
     /// The row of the member `name` in a response. An operation has two rows of one name if its

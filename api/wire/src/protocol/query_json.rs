@@ -23,10 +23,7 @@ pub(super) fn reply<T: Serialize>(
     let mut response = Map::new();
     if operation.has_result {
         let members = framing.members(operation);
-        let result = output.serialize(Json {
-            members,
-            member: None,
-        })?;
+        let result = output.serialize(Json { members, member: None })?;
         let result = renamed(result, framing.service.query_json_names);
         response.insert(format!("{name}Result"), result);
     }
@@ -143,10 +140,7 @@ impl ser::Serializer for Json {
     }
 
     fn serialize_seq(self, _: Option<usize>) -> Result<Items, Error> {
-        Ok(Items {
-            members: self.members,
-            items: Vec::new(),
-        })
+        Ok(Items { members: self.members, items: Vec::new() })
     }
 
     fn serialize_map(self, _: Option<usize>) -> Result<Pairs, Error> {
@@ -162,10 +156,7 @@ impl ser::Serializer for Json {
     }
 
     fn serialize_struct(self, _: &'static str, _: usize) -> Result<Fields, Error> {
-        Ok(Fields {
-            members: self.members,
-            fields: Map::new(),
-        })
+        Ok(Fields { members: self.members, fields: Map::new() })
     }
 
     fn serialize_tuple(self, _: usize) -> Result<Self::SerializeTuple, Error> {
@@ -248,10 +239,7 @@ impl ser::SerializeSeq for Items {
 
     fn serialize_element<T: Serialize + ?Sized>(&mut self, value: &T) -> Result<(), Error> {
         let members = self.members;
-        self.items.push(value.serialize(Json {
-            members,
-            member: None,
-        })?);
+        self.items.push(value.serialize(Json { members, member: None })?);
         Ok(())
     }
 
@@ -274,22 +262,15 @@ impl ser::SerializeMap for Pairs {
 
     fn serialize_key<T: Serialize + ?Sized>(&mut self, key: &T) -> Result<(), Error> {
         let members = self.members;
-        self.key = key.serialize(Json {
-            members,
-            member: None,
-        })?;
+        self.key = key.serialize(Json { members, member: None })?;
         Ok(())
     }
 
     fn serialize_value<T: Serialize + ?Sized>(&mut self, value: &T) -> Result<(), Error> {
         let members = self.members;
-        let value = value.serialize(Json {
-            members,
-            member: None,
-        })?;
+        let value = value.serialize(Json { members, member: None })?;
         let (key_name, value_name) = self.names;
-        self.items
-            .push(json!({ key_name: self.key.take(), value_name: value }));
+        self.items.push(json!({ key_name: self.key.take(), value_name: value }));
         Ok(())
     }
 

@@ -40,9 +40,7 @@ pub fn framing_of<O: Operation>(table: &'static [Entry<O>], head: &Parts) -> Fra
     let request = Request::of(head, &[]);
     // A body that is labelled as a form most likely is one.
     let is_form = request.media_type().eq_ignore_ascii_case(FORM);
-    let action = request
-        .parameter("Action")
-        .or(is_form.then_some(Cow::Borrowed("")));
+    let action = request.parameter("Action").or(is_form.then_some(Cow::Borrowed("")));
     choose(table, &request, action.as_deref(), &request.signature()).1
 }
 
@@ -90,10 +88,7 @@ pub fn recognise<'a, O: Operation>(
         invocation,
         attempt: request.attempt.and_then(parse_attempt),
         trace: request.trace.map(str::to_owned),
-        input: RawInput {
-            body: body.clone(),
-            outside_body,
-        },
+        input: RawInput { body: body.clone(), outside_body },
     })
 }
 
@@ -196,9 +191,7 @@ type Found<O> = Result<(O, OutsideBody), ApiError>;
 fn target_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found<O> {
     let unknown = |message| ApiError::new(&error::UNKNOWN_OPERATION, message);
     let Some(target) = request.target else {
-        return Err(unknown(
-            "The request must contain the header X-Amz-Target.".to_owned(),
-        ));
+        return Err(unknown("The request must contain the header X-Amz-Target.".to_owned()));
     };
     let found = entry.and_then(|entry| {
         let (prefix, name) = target.split_once('.')?;
@@ -255,10 +248,7 @@ fn rest_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found<O
     let found = entry.and_then(|entry| {
         let (route, mut members) = entry.service.route(request.method, request.path)?;
         members.extend(route.bound(request.url_query, request.headers));
-        Some((
-            entry.named(route.operation)?,
-            OutsideBody::BoundMembers(route, members),
-        ))
+        Some((entry.named(route.operation)?, OutsideBody::BoundMembers(route, members)))
     });
     found.ok_or_else(|| {
         let (method, path) = (request.method, request.path);
@@ -367,10 +357,8 @@ impl<'a> Request<'a> {
     /// supported.
     fn charset(&self) -> Charset {
         let content_type = self.content_type.unwrap_or_default().to_ascii_lowercase();
-        let mut parameters = content_type
-            .split(';')
-            .skip(1)
-            .filter_map(|text| text.split_once('='));
+        let mut parameters =
+            content_type.split(';').skip(1).filter_map(|text| text.split_once('='));
         let charset = parameters.find(|(name, _)| name.trim() == "charset");
         match charset.map(|(_, value)| value.trim().trim_matches('"')) {
             Some("iso-8859-1" | "latin1") => Charset::Latin1,

@@ -42,11 +42,7 @@ fn gather(route: &Route, bound: &[(&str, Value)], body: &[u8]) -> Result<Value, 
             members.retain(|name, _| route.input.iter().all(|binding| binding.member != name));
         }
     }
-    members.extend(
-        bound
-            .iter()
-            .map(|(name, value)| ((*name).to_owned(), value.clone())),
-    );
+    members.extend(bound.iter().map(|(name, value)| ((*name).to_owned(), value.clone())));
     Ok(members.into())
 }
 
@@ -78,9 +74,7 @@ fn scatter(route: &Route, mut output: Value, response: &mut Response<Vec<u8>>) -
             }
             (Place::Header(name), Some(value)) => {
                 let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-                response
-                    .headers_mut()
-                    .insert(*name, HeaderValue::try_from(text).ok()?);
+                response.headers_mut().insert(*name, HeaderValue::try_from(text).ok()?);
             }
             (Place::Query(_), _) | (_, None) => {}
         }

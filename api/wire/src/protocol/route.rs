@@ -75,9 +75,7 @@ impl Route {
         let mut labels = BoundMembers::new();
         for expected in self.path.trim_end_matches('/').split('/') {
             let part = parts.next()?;
-            let label = expected
-                .strip_prefix('{')
-                .and_then(|label| label.strip_suffix('}'));
+            let label = expected.strip_prefix('{').and_then(|label| label.strip_suffix('}'));
             match label {
                 Some(_) if part.is_empty() => return None,
                 Some(member) => {
@@ -103,9 +101,9 @@ impl Route {
                         kind => kind.value(&first),
                     }
                 }
-                Place::Header(name) => binding
-                    .kind
-                    .value(&String::from_utf8_lossy(headers.get(name)?.as_bytes())),
+                Place::Header(name) => {
+                    binding.kind.value(&String::from_utf8_lossy(headers.get(name)?.as_bytes()))
+                }
                 Place::Payload | Place::Status => return None,
             };
             Some((binding.member, value))

@@ -7,11 +7,7 @@ use http::request::Parts;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, percent_encode};
 
 /// Everything except the unreserved characters of RFC 3986.
-const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
-    .remove(b'-')
-    .remove(b'.')
-    .remove(b'_')
-    .remove(b'~');
+const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
 const ESCAPED_IN_PATH: &AsciiSet = &ESCAPED.remove(b'/');
 
 /// The parts of a request's head that a signature can cover.
@@ -48,9 +44,7 @@ impl<'a> Head<'a> {
     /// The session token, from its header or from a presigned URL.
     pub fn session_token(&self) -> Option<Cow<'a, str>> {
         let token = self.header(super::TOKEN).map(Cow::Borrowed);
-        token
-            .or_else(|| self.parameter(super::TOKEN))
-            .filter(|token| !token.is_empty())
+        token.or_else(|| self.parameter(super::TOKEN)).filter(|token| !token.is_empty())
     }
 
     pub(super) fn header(&self, name: &str) -> Option<&'a str> {
@@ -75,11 +69,7 @@ impl<'a> Head<'a> {
         payload: &str,
     ) -> Vec<u8> {
         let mut out = Vec::with_capacity(768);
-        for line in [
-            self.method,
-            &self.canonical_path(),
-            &self.canonical_query(omitted),
-        ] {
+        for line in [self.method, &self.canonical_path(), &self.canonical_query(omitted)] {
             out.extend_from_slice(line.as_bytes());
             out.push(b'\n');
         }
@@ -112,11 +102,7 @@ impl<'a> Head<'a> {
         if self.path.ends_with('/') {
             segments.push("");
         }
-        format!(
-            "/{}",
-            percent_encode(segments.join("/").as_bytes(), ESCAPED_IN_PATH)
-        )
-        .into()
+        format!("/{}", percent_encode(segments.join("/").as_bytes(), ESCAPED_IN_PATH)).into()
     }
 
     fn canonical_query(&self, omitted: &[&str]) -> String {

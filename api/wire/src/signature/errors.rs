@@ -10,16 +10,10 @@ use crate::protocol::{Codec, Service};
 type Pair = [ErrorSpec; 2];
 
 const fn pair(shape: &'static str, code: &'static str) -> Pair {
-    [
-        ErrorSpec::sender(shape).query_code(code).common(403),
-        ErrorSpec::sender(shape).common(400),
-    ]
+    [ErrorSpec::sender(shape).query_code(code).common(403), ErrorSpec::sender(shape).common(400)]
 }
 
-static UNSIGNED: Pair = pair(
-    "MissingAuthenticationTokenException",
-    "MissingAuthenticationToken",
-);
+static UNSIGNED: Pair = pair("MissingAuthenticationTokenException", "MissingAuthenticationToken");
 static UNKNOWN_KEY: Pair = pair("UnrecognizedClientException", "InvalidClientTokenId");
 static EXPIRED_TOKEN: Pair = pair("ExpiredTokenException", "ExpiredToken");
 static MISMATCH: Pair = pair("InvalidSignatureException", "SignatureDoesNotMatch");
@@ -33,10 +27,9 @@ impl Service {
         }
         let token_is = |what| format!("The security token included in the request is {what}");
         let (spec, message) = match error {
-            AuthError::Unsigned => (
-                self.pick(&UNSIGNED),
-                "Request is missing Authentication Token".to_owned(),
-            ),
+            AuthError::Unsigned => {
+                (self.pick(&UNSIGNED), "Request is missing Authentication Token".to_owned())
+            }
             AuthError::Incomplete(message) => (&error::INCOMPLETE_SIGNATURE, message),
             AuthError::UnknownKey => (self.pick(&UNKNOWN_KEY), token_is("invalid.")),
             AuthError::ExpiredToken => (self.pick(&EXPIRED_TOKEN), token_is("expired")),

@@ -77,10 +77,7 @@ impl<'a> SignedRequest<'a> {
             None if part("Algorithm").as_deref() != Some(ALGORITHM) => {
                 return Err(missing("X-Amz-Algorithm"));
             }
-            None => (
-                part("Date"),
-                part("Expires").as_deref().map(lifetime_ms).transpose()?,
-            ),
+            None => (part("Date"), part("Expires").as_deref().map(lifetime_ms).transpose()?),
         };
         let time = time.unwrap_or_default();
         let signed_headers = part("SignedHeaders").ok_or_else(|| missing("SignedHeaders"))?;
@@ -90,9 +87,7 @@ impl<'a> SignedRequest<'a> {
             credential,
             signed_headers,
             signature: part("Signature").ok_or_else(|| missing("Signature"))?,
-            time_ms: parse_time(&time)
-                .ok_or_else(|| missing("X-Amz-Date"))?
-                .as_millis(),
+            time_ms: parse_time(&time).ok_or_else(|| missing("X-Amz-Date"))?.as_millis(),
             time,
             expires_ms,
         })
@@ -100,9 +95,7 @@ impl<'a> SignedRequest<'a> {
 
     /// `<date>/<region>/<service>/aws4_request`.
     pub fn scope(&self) -> &str {
-        self.credential
-            .credential()
-            .map_or("", |credential| credential.scope)
+        self.credential.credential().map_or("", |credential| credential.scope)
     }
 
     /// The time of signing, such as `20260131T120000Z`.
@@ -154,10 +147,7 @@ impl<'a> SignedRequest<'a> {
         let message = if self.credential.service() != Some(signing_name) {
             format!("Credential should be scoped to correct service: '{signing_name}'.")
         } else if self.scope().get(..8) != self.time.get(..8) {
-            format!(
-                "Date in Credential scope does not match the request's date {}.",
-                self.time
-            )
+            format!("Date in Credential scope does not match the request's date {}.", self.time)
         } else {
             return Ok(());
         };
@@ -192,9 +182,7 @@ impl<'a> SignedRequest<'a> {
         if !service.query_compatible || self.head.session_token().is_some() {
             return message.to_owned();
         }
-        let canonical = self
-            .head
-            .canonical(&self.signed_headers, &[SIGNATURE], payload_hash);
+        let canonical = self.head.canonical(&self.signed_headers, &[SIGNATURE], payload_hash);
         format!(
             "{message}\n\nThe Canonical String for this request should have been\n'{}'\n\n\
              The String-to-Sign should have been\n'{}'\n",
@@ -208,17 +196,14 @@ fn time_in_headers<'a>(head: &Head<'a>) -> Option<Cow<'a, str>> {
     head.header("x-amz-date").map(Cow::Borrowed).or_else(|| {
         let date = head.header("date")?;
         let parsed = chrono::DateTime::parse_from_rfc2822(date);
-        Some(parsed.map_or(date.into(), |date| {
-            date.to_utc().format(TIME_FORMAT).to_string().into()
-        }))
+        Some(
+            parsed.map_or(date.into(), |date| date.to_utc().format(TIME_FORMAT).to_string().into()),
+        )
     })
 }
 
 fn lifetime_ms(seconds: &str) -> Result<u64, AuthError> {
-    let seconds = seconds
-        .parse::<u64>()
-        .ok()
-        .filter(|seconds| *seconds <= EXPIRES_SECONDS_MAX);
+    let seconds = seconds.parse::<u64>().ok().filter(|seconds| *seconds <= EXPIRES_SECONDS_MAX);
     seconds.map(|seconds| seconds * 1000).ok_or_else(|| {
         AuthError::Incomplete(format!(
             "X-Amz-Expires must be from 0 to {EXPIRES_SECONDS_MAX} seconds."

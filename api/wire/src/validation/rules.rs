@@ -86,11 +86,7 @@ pub struct Text {
 impl Text {
     /// Any string of `min` to `max` characters.
     pub const fn new(min: usize, max: usize) -> Text {
-        Text {
-            length: Length(min, max),
-            pattern: None,
-            matches: |_| true,
-        }
+        Text { length: Length(min, max), pattern: None, matches: |_| true }
     }
 
     /// Adds a pattern: how messages show it, and what tests a whole string against it.
@@ -102,9 +98,7 @@ impl Text {
 
     fn pattern_constraint(&self) -> Option<String> {
         let pattern = self.pattern?;
-        Some(format!(
-            "Member must satisfy regular expression pattern: {pattern}"
-        ))
+        Some(format!("Member must satisfy regular expression pattern: {pattern}"))
     }
 }
 
@@ -334,9 +328,7 @@ impl<K: Rule<Unchecked = String, Valid: Ord>, V: Rule> Rule for Map<K, V> {
             format!("{{{}}}", map.iter().map(pair).collect::<Vec<_>>().join(", "))
         });
         let keys = map.keys().find_map(|key| key_rule.constraints_if_broken(key));
-        let values = map
-            .values()
-            .find_map(|value| value_rule.constraints_if_broken(value));
+        let values = map.values().find_map(|value| value_rule.constraints_if_broken(value));
         for (what, broken) in [("Map keys", &keys), ("Map value", &values)] {
             if let Some(constraints) = broken {
                 violations.broken(at, &shown, &must_satisfy(what, constraints));

@@ -123,9 +123,6 @@ fn at_most_ten_violations_are_named() {
         found.missing(format_args!("records.{number}.member.data"));
     }
     let message = message(found);
-    assert!(
-        message.starts_with("10 validation errors detected: "),
-        "{message}"
-    );
+    assert!(message.starts_with("10 validation errors detected: "), "{message}");
     assert_eq!(message.matches("null at").count(), 10);
 }

@@ -34,9 +34,7 @@ impl Violations {
 
     /// Adds a violation that does not show its value.
     pub fn add_without_value(&mut self, at: impl Display, constraint: impl Display) {
-        self.push(format_args!(
-            "Value at '{at}' failed to satisfy constraint: {constraint}"
-        ));
+        self.push(format_args!("Value at '{at}' failed to satisfy constraint: {constraint}"));
     }
 
     /// Adds a violation. `value` is shown as it is, so most values need [`Quoted`].
@@ -129,11 +127,8 @@ enum Step<'a> {
 
 impl<'a> Path<'a> {
     /// The request itself.
-    pub const ROOT: Path<'static> = Path {
-        parent: None,
-        step: Step::Member(""),
-        is_sensitive: false,
-    };
+    pub const ROOT: Path<'static> =
+        Path { parent: None, step: Step::Member(""), is_sensitive: false };
 
     /// A member of this structure. AWS writes its name with a lower-case first letter.
     #[inline]
@@ -162,11 +157,7 @@ impl<'a> Path<'a> {
 
     #[inline]
     fn then(&'a self, step: Step<'a>) -> Path<'a> {
-        Path {
-            parent: Some(self),
-            step,
-            is_sensitive: self.is_sensitive,
-        }
+        Path { parent: Some(self), step, is_sensitive: self.is_sensitive }
     }
 }
 

@@ -46,10 +46,7 @@ impl Vector {
             headers: &headers,
             normalizes_path: self.normalize,
         })?;
-        let service = Service {
-            signing_name: self.service.clone().leak(),
-            ..Service::UNKNOWN
-        };
+        let service = Service { signing_name: self.service.clone().leak(), ..Service::UNKNOWN };
         let key = SigningKey::derive(&self.secret, signed.scope());
         signed.verify(&service, &key, &payload_hash(body.as_bytes()), self.now_ms)
     }
@@ -57,11 +54,7 @@ impl Vector {
     fn edited(&self, from: &str, to: &str) -> Result<(), AuthError> {
         assert!(self.request.contains(from), "{from}");
         let request = self.request.replace(from, to);
-        Vector {
-            request,
-            ..self.clone()
-        }
-        .verify()
+        Vector { request, ..self.clone() }.verify()
     }
 }
 
@@ -71,11 +64,7 @@ fn all_vectors_pass_with_their_secret_only() {
     for mut vector in vectors() {
         assert_eq!(vector.verify(), Ok(()), "{}", vector.name);
         vector.secret.push('x');
-        assert!(
-            matches!(vector.verify(), Err(AuthError::Mismatch(_))),
-            "{}",
-            vector.name
-        );
+        assert!(matches!(vector.verify(), Err(AuthError::Mismatch(_))), "{}", vector.name);
     }
 }
 
@@ -92,10 +81,7 @@ fn a_changed_request_does_not_match() {
             ("T123600Z", "T123601Z"),
             ("Signature=", "Signature=0"),
         ] {
-            assert!(
-                matches!(vector.edited(from, to), Err(AuthError::Mismatch(_))),
-                "{to}"
-            );
+            assert!(matches!(vector.edited(from, to), Err(AuthError::Mismatch(_))), "{to}");
         }
         vector.service = "other".to_owned();
         assert!(matches!(vector.verify(), Err(AuthError::Mismatch(_))));

@@ -44,10 +44,7 @@ mod tests {
     #[test]
     fn only_a_clients_error_is_a_rejection() {
         assert!(matches!(answered(400, "QueueDoesNotExist"), Outcome::Rejected(_)));
-        assert!(matches!(
-            answered(400, "ThrottlingException"),
-            Outcome::Unknown(_)
-        ));
+        assert!(matches!(answered(400, "ThrottlingException"), Outcome::Unknown(_)));
         assert!(matches!(answered(403, "RequestThrottled"), Outcome::Unknown(_)));
         assert!(matches!(answered(503, "ServiceUnavailable"), Outcome::Unknown(_)));
         let late = SdkError::<SendMessageError, HttpResponse>::timeout_error("late");

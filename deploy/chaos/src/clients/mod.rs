@@ -38,9 +38,7 @@ const SELDOM: Duration = Duration::from_secs(180);
 pub fn run(directory: &Path) -> anyhow::Result<()> {
     let plan = Rc::new(Plan::read(directory)?);
     let record = Arc::new(Record::create(directory)?);
-    let runtime = tokio::runtime::Builder::new_current_thread()
-        .enable_all()
-        .build()?;
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     now::begin();
     record.add(&Line::Clock(unix_ms()));
     println!("loading");
@@ -89,14 +87,11 @@ async fn all(plan: &Rc<Plan>, sdk: &Arc<Sdk>) {
         let run = seldom(context(work.len(), "seldom"), SELDOM);
         work.push((name, run));
     }
-    let named = work
-        .into_iter()
-        .enumerate()
-        .map(|(number, (name, run))| async move {
-            if let Err(error) = run.await {
-                sdk.record.add(&Line::Failed(format!("{name}: {error:#}")));
-            }
-            sdk.under_way.done(&format!("c{number}"));
-        });
+    let named = work.into_iter().enumerate().map(|(number, (name, run))| async move {
+        if let Err(error) = run.await {
+            sdk.record.add(&Line::Failed(format!("{name}: {error:#}")));
+        }
+        sdk.under_way.done(&format!("c{number}"));
+    });
     futures::future::join_all(named).await;
 }

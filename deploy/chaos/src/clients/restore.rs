@@ -102,9 +102,7 @@ impl User {
             "Attributes": {"RawMessageDelivery": "true"},
         });
         self.call("sns", "Subscribe", subscription).await?;
-        self.stream("CreateStream", json!({"ShardCount": 1}))
-            .await
-            .map(drop)
+        self.stream("CreateStream", json!({"ShardCount": 1})).await.map(drop)
     }
 
     async fn produce(&self, flow: &str, rate: u64, acknowledged: &RefCell<BTreeSet<u64>>) {
@@ -128,13 +126,9 @@ impl User {
         }
         match flow {
             "topic" => {
-                self.call("sns", "Publish", json!({"TopicArn": TOPIC, "Message": body}))
-                    .await
+                self.call("sns", "Publish", json!({"TopicArn": TOPIC, "Message": body})).await
             }
-            "stream" => {
-                self.stream("PutRecord", json!({"PartitionKey": "k", "Data": body}))
-                    .await
-            }
+            "stream" => self.stream("PutRecord", json!({"PartitionKey": "k", "Data": body})).await,
             queue => self.queue(queue, "SendMessage", message).await,
         }
     }
@@ -180,9 +174,7 @@ impl User {
             while !missing.is_empty() {
                 let found = match flow {
                     "stream" => self.records().await?,
-                    _ => try_join_all(queues.iter().map(|queue| self.take(queue)))
-                        .await?
-                        .concat(),
+                    _ => try_join_all(queues.iter().map(|queue| self.take(queue))).await?.concat(),
                 };
                 for number in found {
                     if missing.remove(&number) && is_ordered {
@@ -242,10 +234,7 @@ impl User {
 
     async fn call(&self, name: &str, op: &'static str, input: Value) -> anyhow::Result<Value> {
         let request = Request {
-            service: SERVICES
-                .iter()
-                .find(|it| it.name == name)
-                .context("no such service")?,
+            service: SERVICES.iter().find(|it| it.name == name).context("no such service")?,
             label: "restore",
             operation: op,
             input,
@@ -267,7 +256,5 @@ fn items(list: &Value) -> impl Iterator<Item = &Value> {
 
 fn numbers(list: &Value, field: &str) -> anyhow::Result<Vec<u64>> {
     let number = |item: &Value| item[field].as_str()?.parse().ok();
-    items(list)
-        .map(|item| number(item).context("nobody wrote this body"))
-        .collect()
+    items(list).map(|item| number(item).context("nobody wrote this body")).collect()
 }

@@ -35,10 +35,7 @@ pub(crate) struct Sdk {
 }
 
 /// The SDK's own retries, as they are unless an application says otherwise.
-pub(crate) const DEFAULT: Manner = Manner {
-    attempts: 3,
-    ..Manner::PATIENT
-};
+pub(crate) const DEFAULT: Manner = Manner { attempts: 3, ..Manner::PATIENT };
 
 impl Sdk {
     pub(crate) fn new(plan: &Plan, record: Arc<Record>) -> Sdk {
@@ -55,10 +52,7 @@ impl Sdk {
 
     /// A client of that name.
     pub(crate) fn client(self: &Arc<Sdk>, name: String) -> Named {
-        Named {
-            name,
-            sdk: self.clone(),
-        }
+        Named { name, sdk: self.clone() }
     }
 
     /// What has not ended.
@@ -67,17 +61,10 @@ impl Sdk {
     }
 
     async fn call(&self, client: &str, manner: Manner, request: Request<'_>) -> Outcome {
-        let Request {
-            service,
-            label,
-            operation,
-            ref input,
-        } = request;
+        let Request { service, label, operation, ref input } = request;
         let n = self.record.number();
         let began = now();
-        let ticket = self
-            .under_way
-            .call(client, service.resource(label), operation, input, began);
+        let ticket = self.under_way.call(client, service.resource(label), operation, input, began);
         self.record.add(&Line::Began {
             n,
             at: micros(began),
@@ -95,24 +82,9 @@ impl Sdk {
         let is_answered = !matches!(outcome, Outcome::Unknown(_));
         self.note(first, attempts.saturating_sub(usize::from(is_answered)));
         self.record.add(&match outcome.clone() {
-            Outcome::Done(reply) => Line::Done {
-                n,
-                at,
-                attempts,
-                reply,
-            },
-            Outcome::Rejected(error) => Line::Rejected {
-                n,
-                at,
-                attempts,
-                error,
-            },
-            Outcome::Unknown(why) => Line::Unknown {
-                n,
-                at,
-                attempts,
-                why,
-            },
+            Outcome::Done(reply) => Line::Done { n, at, attempts, reply },
+            Outcome::Rejected(error) => Line::Rejected { n, at, attempts, error },
+            Outcome::Unknown(why) => Line::Unknown { n, at, attempts, why },
         });
         outcome
     }

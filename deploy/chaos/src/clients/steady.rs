@@ -127,8 +127,6 @@ async fn receive(queue: &Queue, wait_s: u64) -> usize {
     let entries: Vec<Value> = entries
         .map(|(id, message)| json!({"Id": id.to_string(), "ReceiptHandle": message["ReceiptHandle"]}))
         .collect();
-    queue
-        .call_so(DEFAULT, "DeleteMessageBatch", json!({"Entries": entries}))
-        .await;
+    queue.call_so(DEFAULT, "DeleteMessageBatch", json!({"Entries": entries})).await;
     messages.len()
 }

@@ -75,10 +75,7 @@ pub(super) struct Endpoints {
 impl Endpoints {
     /// Begins with the one at this place.
     pub(super) fn of(all: &[String], first: usize) -> Endpoints {
-        Endpoints {
-            all: all.to_vec(),
-            next: AtomicUsize::new(first),
-        }
+        Endpoints { all: all.to_vec(), next: AtomicUsize::new(first) }
     }
 
     /// The URL for the next attempt.

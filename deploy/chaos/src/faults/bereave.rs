@@ -26,10 +26,8 @@ async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
     let survivor = occasion.node(&stage);
     let others = stage.others(survivor);
     let hit = stage.led_by(&nodes).await;
-    occasion.begun(
-        format!("nodes {others:?} are lost, and node {survivor} goes on without them"),
-        hit,
-    );
+    occasion
+        .begun(format!("nodes {others:?} are lost, and node {survivor} goes on without them"), hit);
     stage.hold_clients(true)?;
     let recovered = recover(&stage, &nodes, survivor).await;
     // They must come to their end in any case.

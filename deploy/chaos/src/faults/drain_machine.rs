@@ -19,10 +19,7 @@ async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
     let node = occasion.node(&stage);
     let hit = stage.led_by(&[node]).await;
     let machine = stage.target.machine(node).await?;
-    occasion.begun(
-        format!("{machine}, the machine under node {node}, is drained"),
-        hit,
-    );
+    occasion.begun(format!("{machine}, the machine under node {node}, is drained"), hit);
     let drained = stage.target.drain_machine(&machine).await;
     occasion.over().await;
     stage.target.give_back(&machine).await?;

@@ -22,10 +22,8 @@ async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
     let others = stage.others(node);
     let pairs = stage.both_ways(&[node], &others);
     stage.cut(&pairs).await?;
-    occasion.begun(
-        format!("node {node}, the leader of {queue}, is cut off from the other nodes"),
-        hit,
-    );
+    occasion
+        .begun(format!("node {node}, the leader of {queue}, is cut off from the other nodes"), hit);
     occasion.over().await;
     stage.mend(&pairs).await?;
     stage.await_ready(&stage.target.members()).await

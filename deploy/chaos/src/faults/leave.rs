@@ -28,10 +28,8 @@ async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
     let node = stage.target.leaver(&mut occasion.rng, joined);
     let what =
         joined.map_or_else(String::new, |joined| format!(", after node {joined} has joined"));
-    occasion.begun(
-        format!("node {node} is drained and removed{what}"),
-        stage.led_by(&[node]).await,
-    );
+    occasion
+        .begun(format!("node {node} is drained and removed{what}"), stage.led_by(&[node]).await);
     stage.target.leave(node).await?;
     occasion.over().await;
     stage.await_ready(&stage.target.members()).await

@@ -21,10 +21,7 @@ async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
     let hit = stage.led_by(fewer).await;
     let pairs = stage.both_ways(&one, &other);
     stage.cut(&pairs).await?;
-    occasion.begun(
-        format!("nodes {one:?} and {other:?} are cut off from each other"),
-        hit,
-    );
+    occasion.begun(format!("nodes {one:?} and {other:?} are cut off from each other"), hit);
     occasion.over().await;
     stage.mend(&pairs).await?;
     stage.await_ready(&stage.target.members()).await

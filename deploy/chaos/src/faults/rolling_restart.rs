@@ -18,10 +18,7 @@ pub(super) const ROLLING_RESTART: Fault = Fault {
 
 async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
     let nodes = stage.target.members();
-    occasion.begun(
-        format!("a rolling restart of nodes {nodes:?}"),
-        stage.led_by(&nodes).await,
-    );
+    occasion.begun(format!("a rolling restart of nodes {nodes:?}"), stage.led_by(&nodes).await);
     for node in nodes {
         if occasion.interrupted() {
             break;

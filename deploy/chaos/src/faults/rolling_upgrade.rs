@@ -18,10 +18,8 @@ pub(super) const ROLLING_UPGRADE: Fault = Fault {
 async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
     let what = stage.target.begin_upgrade()?;
     let nodes = stage.target.members();
-    occasion.begun(
-        format!("a rolling upgrade of nodes {nodes:?}{what}"),
-        stage.led_by(&nodes).await,
-    );
+    occasion
+        .begun(format!("a rolling upgrade of nodes {nodes:?}{what}"), stage.led_by(&nodes).await);
     stage.target.upgrade(&nodes).await?;
     occasion.over().await;
     stage.await_ready(&nodes).await

@@ -34,9 +34,9 @@ async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
     let back = stage.target.await_ready(node);
     if tokio::time::timeout(TIMEOUT, back).await.is_err() {
         let rejection = stage.target.replace_disk(node).await?;
-        stage.journal.note(format!(
-            "node {node} gets an empty disk and a new number; it said: {rejection}"
-        ));
+        stage
+            .journal
+            .note(format!("node {node} gets an empty disk and a new number; it said: {rejection}"));
     }
     stage.target.is_sound(node)?;
     stage.await_ready(&stage.target.members()).await

@@ -51,9 +51,7 @@ async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
     troubled?;
     if let Err(error) = left {
         // Without a majority a drain may have been rejected: ask for it again.
-        stage
-            .journal
-            .note(format!("node {leaver} could not leave at once: {error:#}"));
+        stage.journal.note(format!("node {leaver} could not leave at once: {error:#}"));
         stage.await_ready(&stage.target.members()).await?;
         stage.target.leave(leaver).await?;
     }

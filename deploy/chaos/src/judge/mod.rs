@@ -81,13 +81,7 @@ fn of(plan: Plan, seen: Read, events: Vec<Entry>) -> Judged {
         let what = format!("under way when clients were told to end:{hanging}");
         violations.push(Violation::of_steps("comes to an end", what, at));
     }
-    Judged {
-        plan,
-        seen,
-        events,
-        violations,
-        interrupted,
-    }
+    Judged { plan, seen, events, violations, interrupted }
 }
 
 fn was_interrupted(events: &[Entry]) -> bool {

@@ -82,16 +82,8 @@ fn spans<'a>(seen: &Read, events: &'a [Entry]) -> BTreeMap<usize, Span<'a>> {
     for entry in events {
         let at = entry.unix_ms.saturating_sub(seen.began_unix_ms) as f64 / 1000.0;
         match &entry.event {
-            Event::Begun {
-                fault, kind, what, ..
-            } => {
-                let span = Span {
-                    kind,
-                    what,
-                    begun: at,
-                    over: f64::MAX,
-                    healed: f64::MAX,
-                };
+            Event::Begun { fault, kind, what, .. } => {
+                let span = Span { kind, what, begun: at, over: f64::MAX, healed: f64::MAX };
                 spans.insert(*fault, span);
             }
             Event::Over { fault } => {

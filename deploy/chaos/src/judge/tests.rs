@@ -18,11 +18,7 @@ impl Story {
         let directory = tempfile::tempdir().unwrap();
         let record = Record::create(directory.path()).unwrap();
         record.add(&Line::Clock(1_000));
-        let mut story = Story {
-            directory,
-            record,
-            at: 0,
-        };
+        let mut story = Story { directory, record, at: 0 };
         let attributes = json!({"VisibilityTimeout": "15", "FifoQueue": "true"});
         story.call(
             "CreateQueue",
@@ -49,12 +45,7 @@ impl Story {
             input,
         });
         self.at += 1_000;
-        self.record.add(&Line::Done {
-            n,
-            at: self.at,
-            attempts: 1,
-            reply,
-        });
+        self.record.add(&Line::Done { n, at: self.at, attempts: 1, reply });
     }
 
     fn send(&mut self, body: &str, sequence: u64) {
@@ -68,10 +59,7 @@ impl Story {
     /// A call on a topic.
     fn topic(&mut self, operation: &str, mut input: Value, reply: Value) {
         input["TopicArn"] = "arn:aws:sns:us-east-1:000000000000:t.fifo".into();
-        let topic = Resource {
-            service: "sns".to_owned(),
-            label: "t.fifo".to_owned(),
-        };
+        let topic = Resource { service: "sns".to_owned(), label: "t.fifo".to_owned() };
         self.call_on(topic, operation, input, reply);
     }
 
@@ -93,11 +81,7 @@ impl Story {
     }
 
     fn delete(&mut self, id: &str) {
-        self.call(
-            "DeleteMessage",
-            json!({"ReceiptHandle": format!("receipt-{id}")}),
-            json!({}),
-        );
+        self.call("DeleteMessage", json!({"ReceiptHandle": format!("receipt-{id}")}), json!({}));
     }
 
     fn taken(&mut self, body: &str) {
@@ -111,24 +95,14 @@ impl Story {
             self.record.add(&Line::Emptied);
         }
         let seen = record::read(self.directory.path()).unwrap();
-        let entry = |event: &Event| Entry {
-            unix_ms: 2_000,
-            event: event.clone(),
-        };
+        let entry = |event: &Event| Entry { unix_ms: 2_000, event: event.clone() };
         let judged = of(plan(), seen, events.iter().map(entry).collect());
-        judged
-            .violations
-            .into_iter()
-            .map(|violation| violation.rule)
-            .collect()
+        judged.violations.into_iter().map(|violation| violation.rule).collect()
     }
 }
 
 fn queue() -> Resource {
-    Resource {
-        service: "sqs".to_owned(),
-        label: "q.fifo".to_owned(),
-    }
+    Resource { service: "sqs".to_owned(), label: "q.fifo".to_owned() }
 }
 
 fn plan() -> Plan {
@@ -289,10 +263,7 @@ fn what_the_harness_saw_counts() {
     let mut story = two();
     story.taken("a");
     story.taken("b");
-    let wrong = Event::Wrong {
-        rule: "nodes stay up".to_owned(),
-        what: "node 1 ended".to_owned(),
-    };
+    let wrong = Event::Wrong { rule: "nodes stay up".to_owned(), what: "node 1 ended".to_owned() };
     assert_eq!(story.verdict(&[wrong], true), ["nodes stay up"]);
 }
 
@@ -317,18 +288,9 @@ fn pauses(sends: &[u64], faults: &[(&str, u64, u64)], pause_ms_max: u64) -> Vec<
             events.push(Entry { unix_ms, event });
         }
     }
-    let plan = Plan {
-        load_ms: 60_000,
-        steady: vec![queue().label],
-        pause_ms_max,
-        ..plan()
-    };
+    let plan = Plan { load_ms: 60_000, steady: vec![queue().label], pause_ms_max, ..plan() };
     let judged = of(plan, record::read(story.directory.path()).unwrap(), events);
-    judged
-        .violations
-        .into_iter()
-        .map(|violation| violation.what)
-        .collect()
+    judged.violations.into_iter().map(|violation| violation.what).collect()
 }
 
 #[test]
@@ -342,15 +304,7 @@ fn a_fault_on_a_minority_must_not_stop_a_queue_for_long() {
     assert_eq!(pauses(&stopped, &[full], 30_000), none);
     assert_eq!(pauses(&stopped, &[full], 0), none);
     assert_eq!(pauses(&stopped, &[("blackout", 5, 33)], 10_000), none);
-    assert_eq!(
-        pauses(&stopped, &[full, ("kill", 6, 30)], 10_000),
-        none,
-        "two faults"
-    );
-    assert_eq!(
-        pauses(&stopped, &[("kill", 5, 9)], 10_000),
-        none,
-        "it was over soon"
-    );
+    assert_eq!(pauses(&stopped, &[full, ("kill", 6, 30)], 10_000), none, "two faults");
+    assert_eq!(pauses(&stopped, &[("kill", 5, 9)], 10_000), none, "it was over soon");
     assert_eq!(pauses(&[4, 6], &[full], 10_000), none, "the run was cut short");
 }

@@ -65,14 +65,7 @@ pub(super) fn gather(lines: Vec<Line>) -> Read {
 impl Gathered {
     fn add(&mut self, line: Line) {
         match line {
-            Line::Began {
-                n,
-                at,
-                client,
-                resource,
-                operation,
-                input,
-            } => {
+            Line::Began { n, at, client, resource, operation, input } => {
                 // No rule looks at an unknown operation.
                 let operation = OPERATIONS.iter().find(|known| **known == operation);
                 let call = Call {
@@ -88,24 +81,15 @@ impl Gathered {
                 };
                 self.begun.insert(n, call);
             }
-            Line::Done {
-                n,
-                at,
-                attempts,
-                reply,
-            } => self.ended(n, at, attempts, Outcome::Done(reply)),
-            Line::Rejected {
-                n,
-                at,
-                attempts,
-                error,
-            } => self.ended(n, at, attempts, Outcome::Rejected(error)),
-            Line::Unknown {
-                n,
-                at,
-                attempts,
-                why,
-            } => self.ended(n, at, attempts, Outcome::Unknown(why)),
+            Line::Done { n, at, attempts, reply } => {
+                self.ended(n, at, attempts, Outcome::Done(reply))
+            }
+            Line::Rejected { n, at, attempts, error } => {
+                self.ended(n, at, attempts, Outcome::Rejected(error))
+            }
+            Line::Unknown { n, at, attempts, why } => {
+                self.ended(n, at, attempts, Outcome::Unknown(why))
+            }
             Line::Clock(unix_ms) => self.read.began_unix_ms = unix_ms,
             Line::Shed { .. } => self.read.shed += 1,
             Line::Failed(what) => self.read.failed.push(what),

@@ -151,10 +151,7 @@ mod tests {
         let directory = tempfile::tempdir().unwrap();
         let record = Record::create(directory.path()).unwrap();
         record.add(&Line::Clock(5));
-        let resource = Resource {
-            service: "sqs".to_owned(),
-            label: "q".to_owned(),
-        };
+        let resource = Resource { service: "sqs".to_owned(), label: "q".to_owned() };
         for body in ["a", "b"] {
             record.add(&Line::Began {
                 n: record.number(),
@@ -166,12 +163,7 @@ mod tests {
             });
         }
         let reply = serde_json::json!({"MessageId": "id"});
-        record.add(&Line::Done {
-            n: 1,
-            at: 20,
-            attempts: 2,
-            reply,
-        });
+        record.add(&Line::Done { n: 1, at: 20, attempts: 2, reply });
         record.file.lock().write_all(b"{\"done\":{\"n\":0,").unwrap();
         let read = read(directory.path()).unwrap();
         assert_eq!(read.began_unix_ms, 5);

@@ -49,19 +49,14 @@ pub(super) fn of(judged: &Judged, numbers: &Numbers) -> String {
 }
 
 fn list(out: &mut String, lines: &[String]) {
-    let items: String = lines
-        .iter()
-        .map(|line| format!("<li>{}</li>", escape(line)))
-        .collect();
+    let items: String = lines.iter().map(|line| format!("<li>{}</li>", escape(line))).collect();
     let _ = write!(out, "<ul>{items}</ul>");
 }
 
 fn table(out: &mut String, [head, rows]: [Vec<Vec<String>>; 2]) {
     let row = |cells: &Vec<String>, tag: &str| {
-        let cells: String = cells
-            .iter()
-            .map(|cell| format!("<{tag}>{}</{tag}>", escape(cell)))
-            .collect();
+        let cells: String =
+            cells.iter().map(|cell| format!("<{tag}>{}</{tag}>", escape(cell))).collect();
         format!("<tr>{cells}</tr>")
     };
     let head: String = head.iter().map(|cells| row(cells, "th")).collect();
@@ -70,7 +65,5 @@ fn table(out: &mut String, [head, rows]: [Vec<Vec<String>>; 2]) {
 }
 
 pub(super) fn escape(text: &str) -> String {
-    text.replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
 }

@@ -62,11 +62,7 @@ pub(super) fn facts(judged: &Judged, numbers: &Numbers) -> Vec<String> {
             numbers.spans.len()
         ),
         format!("{made} calls, of which clients gave up {failed} after the SDK's retries"),
-        format!(
-            "steady load: {} sends a second to each of {}",
-            plan.rate,
-            plan.steady.join(", ")
-        ),
+        format!("steady load: {} sends a second to each of {}", plan.rate, plan.steady.join(", ")),
         format!("workloads beside it: {}", plan.workloads.join(", ")),
         format!("queues that are seldom used: {}", plan.seldom),
         format!(
@@ -93,15 +89,7 @@ pub(super) fn facts(judged: &Judged, numbers: &Numbers) -> Vec<String> {
 
 /// Unavailability by kind of fault.
 pub(super) fn kinds(numbers: &Numbers) -> Table {
-    let head = [
-        "fault",
-        "times",
-        "hit, p50",
-        "hit, max",
-        "others, p50",
-        "others, max",
-        "given up",
-    ];
+    let head = ["fault", "times", "hit, p50", "hit, max", "others, p50", "others, max", "given up"];
     let rows = numbers.kinds.iter().map(|(name, kind)| {
         let [hit, other] = [&kind.hit, &kind.other];
         let show = |list: &[f64], percent| match list.is_empty() {
@@ -119,9 +107,7 @@ pub(super) fn kinds(numbers: &Numbers) -> Table {
 
 /// What was done when.
 pub(super) fn spans(numbers: &Numbers) -> Table {
-    let head = [
-        "#", "begun", "over", "healed", "fault", "what", "hit", "others", "given up",
-    ];
+    let head = ["#", "begun", "over", "healed", "fault", "what", "hit", "others", "given up"];
     let rows = numbers.spans.iter().map(|span| {
         let gap = |gap: Option<f64>| gap.map_or("-".to_owned(), |gap| format!("{gap:.2} s"));
         vec![

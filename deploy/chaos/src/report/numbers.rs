@@ -82,9 +82,7 @@ impl Numbers {
         let mut spans = spans(judged);
         for at in 0..spans.len() {
             let next = spans.get(at + 1).map_or(f64::MAX, |next| next.begun);
-            let to = (spans[at].healed + AFTERMATH_S)
-                .min(next.max(spans[at].over))
-                .min(load_end);
+            let to = (spans[at].healed + AFTERMATH_S).min(next.max(spans[at].over)).min(load_end);
             let hit = hit(judged, spans[at].fault);
             let gap = |of: &dyn Fn(&str) -> bool| {
                 let queues = successes.iter().filter(|(queue, _)| of(queue));
@@ -92,10 +90,7 @@ impl Numbers {
                     .map(|(_, times)| longest(times, spans[at].begun, to, load_end))
                     .reduce(f64::max)
             };
-            let gaps = (
-                gap(&|queue| hit.contains(&queue)),
-                gap(&|queue| !hit.contains(&queue)),
-            );
+            let gaps = (gap(&|queue| hit.contains(&queue)), gap(&|queue| !hit.contains(&queue)));
             let failed = judged.seen.history.0.iter().filter(|call| {
                 let ended = call.ended.as_secs_f64();
                 let is_steady = judged.plan.steady.contains(&call.resource.label);
@@ -128,23 +123,16 @@ fn longest(times: &[f64], from: f64, to: f64, load_end: f64) -> f64 {
     let between = times.windows(2).map(|pair| (pair[0], pair[1]));
     let gaps = between.chain([(0.0, first), (last, load_end.max(last))]);
     let overlapping = gaps.filter(|(before, after)| *after > from && *before < to);
-    overlapping
-        .map(|(before, after)| after - before)
-        .fold(0.0, f64::max)
+    overlapping.map(|(before, after)| after - before).fold(0.0, f64::max)
 }
 
 fn quiet_gap(successes: &BTreeMap<&str, Vec<f64>>, spans: &[Span], load_end: f64) -> f64 {
     let busy = |from: f64, to: f64| {
-        spans
-            .iter()
-            .any(|span| span.begun < to && span.healed + AFTERMATH_S > from)
+        spans.iter().any(|span| span.begun < to && span.healed + AFTERMATH_S > from)
     };
     let mut longest = 0.0;
     for times in successes.values() {
-        for pair in times
-            .windows(2)
-            .filter(|pair| pair[1] < load_end && !busy(pair[0], pair[1]))
-        {
+        for pair in times.windows(2).filter(|pair| pair[1] < load_end && !busy(pair[0], pair[1])) {
             longest = f64::max(longest, pair[1] - pair[0]);
         }
     }
@@ -160,13 +148,7 @@ fn hit(judged: &Judged, number: usize) -> Vec<&str> {
 }
 
 fn spans(judged: &Judged) -> Vec<Span> {
-    let end = judged
-        .seen
-        .history
-        .0
-        .iter()
-        .map(|call| call.ended.as_secs_f64())
-        .fold(0.0, f64::max);
+    let end = judged.seen.history.0.iter().map(|call| call.ended.as_secs_f64()).fold(0.0, f64::max);
     let mut spans: Vec<Span> = Vec::new();
     for entry in &judged.events {
         let at = (entry.unix_ms as f64 - judged.seen.began_unix_ms as f64) / 1000.0;
@@ -176,9 +158,7 @@ fn spans(judged: &Judged) -> Vec<Span> {
                 span.healed = at;
                 span.over = span.over.min(at);
             }),
-            Event::Begun {
-                fault, kind, what, ..
-            } => spans.push(Span {
+            Event::Begun { fault, kind, what, .. } => spans.push(Span {
                 fault: *fault,
                 kind: kind.clone(),
                 what: what.clone(),

@@ -37,21 +37,10 @@ pub(super) fn of(numbers: &Numbers) -> String {
     let seconds = &numbers.seconds;
     let time = (seconds.len() as f64).max(1.0);
     let x = |at: f64| LEFT + (WIDTH - LEFT - RIGHT) * (at.clamp(0.0, time) / time);
-    let most = seconds
-        .iter()
-        .map(|second| second.done.max(second.failed))
-        .max()
-        .unwrap_or(0);
-    let calls = Panel {
-        top: LABELS,
-        max: nice(most as f64),
-        from: None,
-    };
-    let slowest = seconds
-        .iter()
-        .filter_map(|second| second.latency)
-        .map(|(_, p99)| p99)
-        .fold(0.1, f64::max);
+    let most = seconds.iter().map(|second| second.done.max(second.failed)).max().unwrap_or(0);
+    let calls = Panel { top: LABELS, max: nice(most as f64), from: None };
+    let slowest =
+        seconds.iter().filter_map(|second| second.latency).map(|(_, p99)| p99).fold(0.1, f64::max);
     let latency = Panel {
         top: LABELS + PANEL + GAP,
         max: 10_f64.powf(slowest.log10().ceil()),
@@ -69,9 +58,7 @@ pub(super) fn of(numbers: &Numbers) -> String {
         &mut out,
         &calls,
         "calls per second",
-        &(0..=4)
-            .map(|n| calls.max * f64::from(n) / 4.0)
-            .collect::<Vec<_>>(),
+        &(0..=4).map(|n| calls.max * f64::from(n) / 4.0).collect::<Vec<_>>(),
     );
     let mut decades = vec![0.001];
     while decades.last().is_some_and(|last| last * 9.9 < latency.max) {
@@ -81,22 +68,10 @@ pub(super) fn of(numbers: &Numbers) -> String {
     let done = |second: &Second| Some(second.done as f64);
     line(&mut out, seconds, &x, &calls, "#2266aa", done);
     bars(&mut out, seconds, &x, &calls);
-    line(&mut out, seconds, &x, &latency, "#2266aa", |second| {
-        Some(second.latency?.0)
-    });
-    line(&mut out, seconds, &x, &latency, "#cc7711", |second| {
-        Some(second.latency?.1)
-    });
-    key(
-        &mut out,
-        calls.top + PANEL + 17.0,
-        &[("#2266aa", "done"), ("#cc2222", "given up")],
-    );
-    key(
-        &mut out,
-        latency.top - 10.0,
-        &[("#2266aa", "median"), ("#cc7711", "99th percentile")],
-    );
+    line(&mut out, seconds, &x, &latency, "#2266aa", |second| Some(second.latency?.0));
+    line(&mut out, seconds, &x, &latency, "#cc7711", |second| Some(second.latency?.1));
+    key(&mut out, calls.top + PANEL + 17.0, &[("#2266aa", "done"), ("#cc2222", "given up")]);
+    key(&mut out, latency.top - 10.0, &[("#2266aa", "median"), ("#cc7711", "99th percentile")]);
     axis(&mut out, time, &x, latency.top + PANEL, numbers.load_end);
     out + "</svg>"
 }
@@ -162,10 +137,8 @@ fn line(
             }
         }
     }
-    let _ = write!(
-        out,
-        "<path d=\"{path}\" fill=\"none\" stroke=\"{colour}\" stroke-width=\"1.5\"/>"
-    );
+    let _ =
+        write!(out, "<path d=\"{path}\" fill=\"none\" stroke=\"{colour}\" stroke-width=\"1.5\"/>");
 }
 
 fn bars(out: &mut String, seconds: &[Second], x: &impl Fn(f64) -> f64, panel: &Panel) {
@@ -226,9 +199,5 @@ fn nice(value: f64) -> f64 {
 }
 
 fn short(value: f64) -> String {
-    if value >= 1.0 {
-        format!("{value:.0}")
-    } else {
-        format!("{value}").chars().take(6).collect()
-    }
+    if value >= 1.0 { format!("{value:.0}") } else { format!("{value}").chars().take(6).collect() }
 }

@@ -41,11 +41,7 @@ impl File {
     fn parse(text: &str) -> anyhow::Result<File> {
         let mut file: File = toml::from_str(text)?;
         for (number, fault) in file.fault.iter_mut().enumerate() {
-            ensure!(
-                faults::named(&fault.kind).is_some(),
-                "there is no fault {:?}",
-                fault.kind
-            );
+            ensure!(faults::named(&fault.kind).is_some(), "there is no fault {:?}", fault.kind);
             if fault.seed == 0 {
                 fault.seed = number as u64 + 1;
             }

@@ -35,14 +35,10 @@ impl Account {
             Account::Create { alias, id } => {
                 let members = [("AccountAlias", alias), ("AccountId", id)].into_iter();
                 let given = members.filter_map(|(name, value)| Some((name, value.as_deref()?)));
-                connection
-                    .iam("CreateAccount", &given.collect::<Vec<_>>())
-                    .await?
+                connection.iam("CreateAccount", &given.collect::<Vec<_>>()).await?
             }
             Account::ResetKeys { id } => {
-                connection
-                    .iam("ResetAccountRootKeys", &[("AccountId", id)])
-                    .await?
+                connection.iam("ResetAccountRootKeys", &[("AccountId", id)]).await?
             }
         };
         let variables = [
@@ -68,11 +64,8 @@ async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()
         }
     }
     let accounts = Value::Array(accounts);
-    let line = |account: &Value| {
-        ["AccountId", "AccountAlias"]
-            .map(|name| text(&account[name]))
-            .join("  ")
-    };
+    let line =
+        |account: &Value| ["AccountId", "AccountAlias"].map(|name| text(&account[name])).join("  ");
     shared.print(&accounts, items(&accounts).map(line));
     Ok(())
 }

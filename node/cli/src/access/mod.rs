@@ -41,11 +41,7 @@ pub struct Shared {
 impl Shared {
     /// Ends a command that has changed a resource. As JSON, it prints the operation's output.
     pub(crate) fn done(&self, what: &str, name: &str, output: Value) -> anyhow::Result<()> {
-        let output = if output.is_null() {
-            serde_json::json!({})
-        } else {
-            output
-        };
+        let output = if output.is_null() { serde_json::json!({}) } else { output };
         self.print(&output, [format!("{what} {name}")]);
         Ok(())
     }

@@ -61,22 +61,14 @@ impl Policy {
 impl Explain {
     /// Rejects questions that would get a misleading "Denied".
     fn check(&self) -> anyhow::Result<()> {
-        let Explain {
-            action, resource, ..
-        } = self;
-        ensure!(
-            resource == "*" || resource.starts_with("arn:"),
-            "{resource} is not an ARN"
-        );
+        let Explain { action, resource, .. } = self;
+        ensure!(resource == "*" || resource.starts_with("arn:"), "{resource} is not an ARN");
         let is_batched = ["sqs:", "sns:"].iter().any(|service| action.starts_with(service));
         if let Some(single) = action.strip_suffix("Batch").filter(|_| is_batched) {
             anyhow::bail!("{action} is not an action: batches need {single}");
         }
         ensure!(
-            !self
-                .principal
-                .as_ref()
-                .is_some_and(|name| name.ends_with(".amazonaws.com")),
+            !self.principal.as_ref().is_some_and(|name| name.ends_with(".amazonaws.com")),
             "services cannot be explained; `millrace events --kind denied` shows their denials"
         );
         Ok(())
@@ -112,10 +104,7 @@ impl Explain {
         let call = format!("{} on {} for {principal}", self.action, self.resource);
         let mut lines = match text(&result["EvalDecision"]) {
             "allowed" => vec![format!("Allowed: {call}")],
-            _ => vec![
-                format!("Denied: {call}"),
-                format!("  {}", text(&result["Reason"])),
-            ],
+            _ => vec![format!("Denied: {call}"), format!("  {}", text(&result["Reason"]))],
         };
         for statement in items(&result["MatchedStatements"]) {
             let sid = statement["Sid"].as_str().map(|sid| format!(" ({sid})"));

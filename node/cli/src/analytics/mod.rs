@@ -111,12 +111,7 @@ impl Analytics {
         match self {
             Analytics::List => list(client, shared).await,
             Analytics::Show { name } => show(client, shared, &name).await,
-            Analytics::Create {
-                create,
-                settings,
-                role,
-                runtime,
-            } => {
+            Analytics::Create { create, settings, role, runtime } => {
                 let input = json!({
                     "RuntimeEnvironment": runtime,
                     "ServiceExecutionRole": role_arn(client, role).await?,
@@ -126,11 +121,7 @@ impl Analytics {
                 let output = client.invoke(ANALYTICS, "CreateApplication", &input).await?;
                 shared.done("created the application", &create.name, output)
             }
-            Analytics::Start {
-                operation,
-                snapshot,
-                no_snapshot,
-            } => {
+            Analytics::Start { operation, snapshot, no_snapshot } => {
                 let kind = match snapshot {
                     Some(_) => "RESTORE_FROM_CUSTOM_SNAPSHOT",
                     None if no_snapshot => "SKIP_RESTORE_FROM_SNAPSHOT",
@@ -139,15 +130,9 @@ impl Analytics {
                 let mut input = json!({});
                 input["RunConfiguration"]["ApplicationRestoreConfiguration"] =
                     json!({ "ApplicationRestoreType": kind, "SnapshotName": snapshot });
-                operation
-                    .run(client, shared, ["StartApplication", "started"], input)
-                    .await
+                operation.run(client, shared, ["StartApplication", "started"], input).await
             }
-            Analytics::Update {
-                operation,
-                settings,
-                role,
-            } => {
+            Analytics::Update { operation, settings, role } => {
                 let current = describe(client, &operation.name).await?;
                 let mut input = json!({
                     "CurrentApplicationVersionId": current["ApplicationVersionId"],
@@ -156,15 +141,11 @@ impl Analytics {
                 if let Some(role) = role {
                     input["ServiceExecutionRoleUpdate"] = role_arn(client, role).await?.into();
                 }
-                operation
-                    .run(client, shared, ["UpdateApplication", "updated"], input)
-                    .await
+                operation.run(client, shared, ["UpdateApplication", "updated"], input).await
             }
             Analytics::Stop { operation, force } => {
                 let input = json!({ "Force": force });
-                operation
-                    .run(client, shared, ["StopApplication", "stopped"], input)
-                    .await
+                operation.run(client, shared, ["StopApplication", "stopped"], input).await
             }
             Analytics::Logs { name, logs } => {
                 let source = log_source(&describe(client, &name).await?);
@@ -223,19 +204,10 @@ impl Operation {
 
 async fn list(client: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
     let all = client
-        .list(
-            ANALYTICS,
-            "ListApplications",
-            "ApplicationSummaries",
-            ["NextToken"; 2],
-        )
+        .list(ANALYTICS, "ListApplications", "ApplicationSummaries", ["NextToken"; 2])
         .await?;
-    let members = [
-        "ApplicationName",
-        "ApplicationStatus",
-        "ApplicationVersionId",
-        "RuntimeEnvironment",
-    ];
+    let members =
+        ["ApplicationName", "ApplicationStatus", "ApplicationVersionId", "RuntimeEnvironment"];
     let rows = all.iter().map(|one| cells(one, members));
     shared.print(
         &json!({ "ApplicationSummaries": all }),
@@ -247,17 +219,10 @@ async fn list(client: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
 async fn show(client: &mut Connection, shared: &Shared, name: &str) -> anyhow::Result<()> {
     let mut found = describe(client, name).await?;
     // The rest is left out if the caller may not see it, or the application does not run.
-    let (url, recent) = (
-        json!({ "UrlType": "FLINK_DASHBOARD_URL" }),
-        json!({ "Limit": RECENT }),
-    );
+    let (url, recent) = (json!({ "UrlType": "FLINK_DASHBOARD_URL" }), json!({ "Limit": RECENT }));
     for (operation, input, member) in [
         ("CreateApplicationPresignedUrl", &url, "AuthorizedUrl"),
-        (
-            "ListApplicationOperations",
-            &recent,
-            "ApplicationOperationInfoList",
-        ),
+        ("ListApplicationOperations", &recent, "ApplicationOperationInfoList"),
         ("ListApplicationSnapshots", &recent, "SnapshotSummaries"),
     ] {
         if let Ok(mut output) = call(client, operation, name, input.clone()).await {
@@ -285,10 +250,7 @@ fn summary(found: &Value) -> Vec<String> {
         ("version", &found["ApplicationVersionId"]),
         ("runtime", &found["RuntimeEnvironment"]),
         ("role", &found["ServiceExecutionRole"]),
-        (
-            "parallelism",
-            &flink["ParallelismConfigurationDescription"]["Parallelism"],
-        ),
+        ("parallelism", &flink["ParallelismConfigurationDescription"]["Parallelism"]),
         ("checkpoints", &interval),
         ("dashboard", &found["AuthorizedUrl"]),
     ];
@@ -296,12 +258,8 @@ fn summary(found: &Value) -> Vec<String> {
     let operations = items(&found["ApplicationOperationInfoList"])
         .map(|one| cells(one, ["Operation", "OperationStatus", "StartTime"]));
     lines.extend(section(["OPERATION", "STATUS", "STARTED"], operations));
-    let snapshots = items(&found["SnapshotSummaries"]).map(|one| {
-        cells(
-            one,
-            ["SnapshotName", "SnapshotStatus", "SnapshotCreationTimestamp"],
-        )
-    });
+    let snapshots = items(&found["SnapshotSummaries"])
+        .map(|one| cells(one, ["SnapshotName", "SnapshotStatus", "SnapshotCreationTimestamp"]));
     lines.extend(section(["SNAPSHOT", "STATUS", "CREATED"], snapshots));
     if let Some(cause) = cause(&found["LastFailure"]) {
         lines.extend(format!("\nlast failure: {cause}").lines().map(str::to_owned));
@@ -313,13 +271,8 @@ async fn delete(client: &mut Connection, shared: &Shared, flags: &Delete) -> any
     let name = &flags.name;
     let created = describe(client, name).await?["CreateTimestamp"].take();
     flags.confirm("application")?;
-    let output = call(
-        client,
-        "DeleteApplication",
-        name,
-        json!({ "CreateTimestamp": created }),
-    )
-    .await?;
+    let output =
+        call(client, "DeleteApplication", name, json!({ "CreateTimestamp": created })).await?;
     let mut progress = Progress::delayed();
     loop {
         match describe(client, name).await {
@@ -364,17 +317,12 @@ async fn role_arn(client: &mut Connection, role: String) -> anyhow::Result<Strin
     }
     let caller = client.identity().await?;
     let partition = api_wire::arn::partition_of(client.region());
-    Ok(format!(
-        "arn:{partition}:iam::{}:role/{role}",
-        text(&caller["Account"])
-    ))
+    Ok(format!("arn:{partition}:iam::{}:role/{role}", text(&caller["Account"])))
 }
 
 fn log_source(application: &Value) -> Value {
     let arn = text(&application["CloudWatchLoggingOptionDescriptions"][0]["LogStreamARN"]);
-    let names = arn
-        .split_once(":log-group:")
-        .and_then(|(_, rest)| rest.split_once(":log-stream:"));
+    let names = arn.split_once(":log-group:").and_then(|(_, rest)| rest.split_once(":log-stream:"));
     match names {
         Some((group, stream)) => json!({ "logGroupName": group, "logStreamNames": [stream] }),
         None => {
@@ -392,7 +340,5 @@ fn cells<const N: usize>(item: &Value, members: [&str; N]) -> [String; N] {
 }
 
 fn cell(value: &Value) -> String {
-    value
-        .as_str()
-        .map_or_else(|| print::cell(value.as_number()), str::to_owned)
+    value.as_str().map_or_else(|| print::cell(value.as_number()), str::to_owned)
 }

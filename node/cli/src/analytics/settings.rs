@@ -76,9 +76,8 @@ impl Settings {
         if self.property.is_empty() {
             return Value::Null;
         }
-        let mut groups: BTreeMap<_, _> = items(current)
-            .map(|group| (text(&group["PropertyGroupId"]), group.clone()))
-            .collect();
+        let mut groups: BTreeMap<_, _> =
+            items(current).map(|group| (text(&group["PropertyGroupId"]), group.clone())).collect();
         for (id, name, value) in &self.property {
             let group = groups.entry(id).or_insert(json!({ "PropertyGroupId": id }));
             group["PropertyMap"][name] = json!(value);
@@ -99,10 +98,7 @@ fn code(path: &str) -> anyhow::Result<Value> {
             "{path} is larger than 50 MiB; copy it to a bucket, and pass its s3:// URL"
         );
         if bytes.starts_with(b"PK") {
-            (
-                "ZIPFILE",
-                json!({ "ZipFileContent": BASE64_STANDARD.encode(bytes) }),
-            )
+            ("ZIPFILE", json!({ "ZipFileContent": BASE64_STANDARD.encode(bytes) }))
         } else {
             let script = String::from_utf8(bytes).context("the code is neither a jar nor text")?;
             ("PLAINTEXT", json!({ "TextContent": script }))
@@ -116,10 +112,7 @@ fn as_update(value: Value) -> Value {
     let Value::Object(members) = value else {
         return value;
     };
-    members
-        .into_iter()
-        .map(|(name, value)| (name + "Update", as_update(value)))
-        .collect()
+    members.into_iter().map(|(name, value)| (name + "Update", as_update(value))).collect()
 }
 
 fn property(text: &str) -> Result<(String, String, String), &'static str> {

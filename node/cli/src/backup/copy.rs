@@ -101,11 +101,8 @@ impl Copier {
             let as_of = Some(LogId { term, index });
             (!bounds.is_empty()).then_some(HeldPayloads { as_of, bounds })
         });
-        let mut request = SnapshotRequest {
-            level: self.env.level.0,
-            held,
-            ..SnapshotRequest::default()
-        };
+        let mut request =
+            SnapshotRequest { level: self.env.level.0, held, ..SnapshotRequest::default() };
         let header = loop {
             let chunk = self.nodes.read(leader, group, &request).await?;
             ensure!(chunk.number == request.number, "{leader} has sent another chunk");
@@ -158,9 +155,7 @@ impl Copier {
         rows: &Rows,
     ) -> anyhow::Result<BTreeMap<String, String>> {
         let mut tiered = BTreeMap::new();
-        let rows = rows
-            .iter()
-            .filter(|(key, _)| key.first() == Some(&tables::OBJECTS));
+        let rows = rows.iter().filter(|(key, _)| key.first() == Some(&tables::OBJECTS));
         let objects = tier::Objects::from_values(rows.map(|(_, value)| value.clone()).collect())?;
         for object in objects.from(0) {
             let name = object.id.to_string();
@@ -228,10 +223,7 @@ impl Incoming {
         };
         self.live.insert(number);
         if !self.stored.contains(number) {
-            ensure!(
-                !row.omitted,
-                "the node has omitted payload {number}, which is not stored"
-            );
+            ensure!(!row.omitted, "the node has omitted payload {number}, which is not stored");
             self.stored.insert(number);
             self.in_pack.insert(number);
             self.pack.push(row.key.clone(), value.clone());

@@ -74,18 +74,13 @@ struct Tier(Option<Storage>);
 
 impl Tier {
     fn open(env: &Env, flags: &Shared) -> anyhow::Result<Tier> {
-        let (region, file) = (
-            flags.tier_region.as_deref(),
-            flags.tier_credentials_file.as_deref(),
-        );
+        let (region, file) = (flags.tier_region.as_deref(), flags.tier_credentials_file.as_deref());
         let open = |url| Storage::bucket(env, "tier", url, region, file);
         Ok(Tier(flags.tier_url.as_deref().map(open).transpose()?))
     }
 
     fn storage(&self) -> anyhow::Result<&Storage> {
-        self.0
-            .as_ref()
-            .context("there are tiered blocks; pass the nodes' --tier-url")
+        self.0.as_ref().context("there are tiered blocks; pass the nodes' --tier-url")
     }
 
     fn key(cluster: &str, group: u64, object: &str) -> String {

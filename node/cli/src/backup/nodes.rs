@@ -56,11 +56,7 @@ pub(super) struct Nodes {
 
 impl Nodes {
     pub(super) async fn connect(env: Env, server: &str) -> anyhow::Result<Nodes> {
-        let mut nodes = Nodes {
-            env,
-            about: Description::default(),
-            clients: RefCell::default(),
-        };
+        let mut nodes = Nodes { env, about: Description::default(), clients: RefCell::default() };
         let servers = Vec::from_iter(server.split(',').map(str::to_owned));
         let describe = async |node: &str| nodes.describe(node, GroupId::CATALOG.0).await;
         let about = nodes.first(&servers, describe).await;
@@ -82,8 +78,7 @@ impl Nodes {
 
     pub(super) async fn describe(&self, node: &str, group: u64) -> anyhow::Result<Description> {
         let call = self.call(group, Bytes::new());
-        self.send(node, ASK_TIMEOUT, async |it| it.describe(call).await)
-            .await
+        self.send(node, ASK_TIMEOUT, async |it| it.describe(call).await).await
     }
 
     /// The answers of those `nodes` that are reachable.
@@ -94,10 +89,7 @@ impl Nodes {
 
     /// The addresses of a group's members; none if it was deleted.
     pub(super) async fn members(&self, group: u64) -> anyhow::Result<Vec<String>> {
-        Ok(self
-            .any(async |node| self.describe(node, group).await)
-            .await?
-            .members)
+        Ok(self.any(async |node| self.describe(node, group).await).await?.members)
     }
 
     /// Whether a majority is parked at this term and index. No later entry is committed then.
@@ -123,9 +115,7 @@ impl Nodes {
     ) -> anyhow::Result<(String, Position)> {
         let inspect = async |node: &str| {
             let call = self.call(group, Bytes::new());
-            let position = self
-                .send(node, ASK_TIMEOUT, async |it| it.inspect(call).await)
-                .await?;
+            let position = self.send(node, ASK_TIMEOUT, async |it| it.inspect(call).await).await?;
             Ok((node.to_owned(), position))
         };
         self.first(members, inspect).await
@@ -138,24 +128,20 @@ impl Nodes {
         request: &SnapshotRequest,
     ) -> anyhow::Result<SnapshotChunk> {
         let call = self.call(group, request.encode_to_vec().into());
-        let answer = self
-            .send(node, READ_TIMEOUT, async |it| it.read(call).await)
-            .await?;
+        let answer = self.send(node, READ_TIMEOUT, async |it| it.read(call).await).await?;
         Ok(SnapshotChunk::decode(answer.message)?)
     }
 
     pub(super) async fn write(&self, node: &str, group: u64, chunk: Bytes) -> anyhow::Result<()> {
         let call = self.call(group, chunk);
-        self.send(node, WRITE_TIMEOUT, async |it| it.write(call).await)
-            .await?;
+        self.send(node, WRITE_TIMEOUT, async |it| it.write(call).await).await?;
         Ok(())
     }
 
     pub(super) async fn advance(&self, command: &Restore) -> anyhow::Result<()> {
         let advance = async |node: &str| {
             let call = self.call(GroupId::CATALOG.0, command.encode_to_vec().into());
-            self.send(node, READ_TIMEOUT, async |it| it.advance(call).await)
-                .await
+            self.send(node, READ_TIMEOUT, async |it| it.advance(call).await).await
         };
         retry(async || self.any(&advance).await).await.map(drop)
     }
@@ -185,11 +171,7 @@ impl Nodes {
     }
 
     fn call(&self, group: u64, message: Bytes) -> Call {
-        Call {
-            cluster: self.about.cluster.clone(),
-            group,
-            message,
-        }
+        Call { cluster: self.about.cluster.clone(), group, message }
     }
 
     async fn send<T>(
@@ -212,20 +194,13 @@ impl Nodes {
         self.clients.borrow_mut().remove(node);
         let answer = answer.map_err(|_| transient("the node does not answer"))?;
         // Only errors of the transport have a source.
-        if answer
-            .as_ref()
-            .err()
-            .and_then(std::error::Error::source)
-            .is_none()
-        {
+        if answer.as_ref().err().and_then(std::error::Error::source).is_none() {
             self.clients.borrow_mut().insert(node.to_owned(), client);
         }
-        answer
-            .map(Response::into_inner)
-            .map_err(|status| match status.code() {
-                Code::Unimplemented => anyhow!("{node} runs a version without backups"),
-                Code::InvalidArgument | Code::PermissionDenied => anyhow!(rejected(&status)),
-                _ => transient(&rejected(&status)).into(),
-            })
+        answer.map(Response::into_inner).map_err(|status| match status.code() {
+            Code::Unimplemented => anyhow!("{node} runs a version without backups"),
+            Code::InvalidArgument | Code::PermissionDenied => anyhow!(rejected(&status)),
+            _ => transient(&rejected(&status)).into(),
+        })
     }
 }

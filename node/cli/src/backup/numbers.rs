@@ -28,8 +28,7 @@ impl Numbers {
         if let Some((start, end)) = self.around(number) {
             self.0.remove(&start);
             let parts = [(start, number), (number + 1, end)];
-            self.0
-                .extend(parts.into_iter().filter(|(start, end)| start < end));
+            self.0.extend(parts.into_iter().filter(|(start, end)| start < end));
         }
     }
 
@@ -70,9 +69,7 @@ mod tests {
         numbers.insert(4);
         numbers.insert(2);
         assert_eq!(numbers.bounds(), [1, 9, 20, 21]);
-        [1, 6, 15, 20]
-            .into_iter()
-            .for_each(|number| numbers.remove(number));
+        [1, 6, 15, 20].into_iter().for_each(|number| numbers.remove(number));
         assert_eq!(numbers.bounds(), [2, 6, 7, 9]);
         assert_eq!(numbers.within(&[0, 2, 3, 8, 9, 30]), [3, 6, 7, 8]);
         assert!(numbers.contains(5) && !numbers.contains(6));

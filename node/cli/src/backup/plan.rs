@@ -18,11 +18,7 @@ pub(super) fn select<'a>(
     only: &[String],
 ) -> anyhow::Result<Vec<(usize, &'a ResourceRecord)>> {
     let first = ResourceKey::default();
-    let keys = || {
-        catalog
-            .resources_from(&first)
-            .filter_map(|record| record.key.as_ref())
-    };
+    let keys = || catalog.resources_from(&first).filter_map(|record| record.key.as_ref());
     let mut chosen = BTreeSet::from_iter(keys().filter(|key| only.is_empty() || is_shared(key)));
     for name in only {
         let named = Vec::from_iter(keys().filter(|key| has_name(key, name)));

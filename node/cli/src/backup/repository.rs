@@ -63,9 +63,7 @@ impl Repository {
         };
         let keys = flags.key_file.as_deref().map(MasterKeys::read).transpose();
         let keys = keys.context("--key-file cannot be used")?;
-        let lock = writes
-            .then(|| storage.prepare(&["data", "backups"]))
-            .transpose()?;
+        let lock = writes.then(|| storage.prepare(&["data", "backups"])).transpose()?;
         let found = storage.get(SETTINGS).await?;
         let mut settings = match &found {
             Some(bytes) => serde_json::from_slice(bytes).context(SETTINGS)?,
@@ -73,16 +71,10 @@ impl Repository {
                 ensure!(writes, "{location} has no backups");
                 let is_empty = storage.list("data").await?.is_empty();
                 ensure!(is_empty, "{location} has data, but no {SETTINGS}");
-                Settings {
-                    format: FORMAT,
-                    key: keys.as_ref().map(MasterKeys::generate),
-                }
+                Settings { format: FORMAT, key: keys.as_ref().map(MasterKeys::generate) }
             }
         };
-        ensure!(
-            settings.format == FORMAT,
-            "{location} needs a newer version of Millrace"
-        );
+        ensure!(settings.format == FORMAT, "{location} needs a newer version of Millrace");
         let cipher = match (&keys, &mut settings.key) {
             (None, None) => Cipher::default(),
             (None, Some(_)) => bail!("{location} is encrypted; pass --key-file"),
@@ -98,12 +90,7 @@ impl Repository {
         if writes && found.as_ref() != Some(&settings) {
             storage.put(SETTINGS, settings).await?;
         }
-        Ok(Repository {
-            storage,
-            cipher,
-            writing: Default::default(),
-            _lock: lock,
-        })
+        Ok(Repository { storage, cipher, writing: Default::default(), _lock: lock })
     }
 
     /// Stores an object, and returns its digest.
@@ -118,10 +105,7 @@ impl Repository {
     pub(super) async fn get(&self, name: &str) -> anyhow::Result<Bytes> {
         let bytes = self.storage.get(&format!("data/{name}")).await?;
         let bytes = bytes.with_context(|| format!("data/{name} is missing"))?;
-        ensure!(
-            sha256(&bytes) == name,
-            "data/{name} is damaged: its digest differs"
-        );
+        ensure!(sha256(&bytes) == name, "data/{name} is damaged: its digest differs");
         self.decrypt(OF_DATA, bytes.into())
     }
 
@@ -168,10 +152,7 @@ impl Repository {
         let bytes = self.storage.get(key).await?;
         let mut bytes = Vec::from(bytes.with_context(|| format!("{key} is missing"))?);
         let sum = bytes.split_off(bytes.len().saturating_sub(SHA256_OUTPUT_LEN));
-        ensure!(
-            digest(&SHA256, &bytes).as_ref() == sum,
-            "{key} is damaged: its digest differs"
-        );
+        ensure!(digest(&SHA256, &bytes).as_ref() == sum, "{key} is damaged: its digest differs");
         Ok(Manifest::decode(self.decrypt(OF_MANIFEST, bytes)?)?)
     }
 
@@ -243,11 +224,7 @@ pub(super) struct Batch {
 impl Batch {
     pub(super) fn push(&mut self, key: Bytes, value: Bytes) {
         self.bytes += key.len() + value.len();
-        self.chunk.rows.push(SnapshotRow {
-            key,
-            value: Some(value),
-            omitted: false,
-        });
+        self.chunk.rows.push(SnapshotRow { key, value: Some(value), omitted: false });
     }
 
     pub(super) fn is_full(&self) -> bool {

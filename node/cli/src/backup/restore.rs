@@ -65,10 +65,7 @@ pub(crate) async fn restore(env: &Env, flags: RestoreFlags) -> anyhow::Result<()
         None => newest(&repository, names).await?,
     };
     let manifest = repository.manifest(&manifest_key(&name)).await?;
-    ensure!(
-        manifest.level <= env.level.0,
-        "{name} needs a newer version of Millrace"
-    );
+    ensure!(manifest.level <= env.level.0, "{name} needs a newer version of Millrace");
     eprintln!("Reading backup {name}: {}", summary(&manifest));
     let source = Source {
         repository,
@@ -83,10 +80,7 @@ pub(crate) async fn restore(env: &Env, flags: RestoreFlags) -> anyhow::Result<()
     }
     let nodes = Nodes::connect(shared.proof.bring(env)?, &shared.server).await?;
     source.restore(env, &nodes, &name).await?;
-    println!(
-        "Restored backup {name}: {} copied.",
-        HumanBytes(source.pace.passed())
-    );
+    println!("Restored backup {name}: {} copied.", HumanBytes(source.pace.passed()));
     println!("Writes, expiry and deliveries are held until you run `millrace cluster resume`.");
     Ok(())
 }
@@ -111,9 +105,7 @@ pub(crate) async fn resume(env: &Env, server: &str) -> anyhow::Result<()> {
     let mut command = Restore::default();
     command.set_stage(RestoreStage::Resumed);
     let nodes = Nodes::connect(env.clone(), server).await?;
-    nodes
-        .require_level(raft::feature_level::Level::SEVENTEEN.0)
-        .await?;
+    nodes.require_level(raft::feature_level::Level::SEVENTEEN.0).await?;
     enter(&nodes, &command).await
 }
 
@@ -190,19 +182,11 @@ impl Source {
         for node in &nodes.about.members {
             let ask = async || {
                 let about = nodes.describe(node, GroupId::CATALOG.0).await?;
-                Ok(about
-                    .tier
-                    .ok_or_else(|| Transient(format!("{node} is still starting")))?)
+                Ok(about.tier.ok_or_else(|| Transient(format!("{node} is still starting")))?)
             };
             let theirs = retry(ask).await?;
-            ensure!(
-                !theirs.is_empty(),
-                "there are tiered blocks, but {node} has no --tier-url"
-            );
-            ensure!(
-                theirs == ours,
-                "--tier-url leads to {ours}, but {node} reads {theirs}"
-            );
+            ensure!(!theirs.is_empty(), "there are tiered blocks, but {node} has no --tier-url");
+            ensure!(theirs == ours, "--tier-url leads to {ours}, but {node} reads {theirs}");
         }
         Ok(())
     }

@@ -85,9 +85,7 @@ pub(crate) async fn backup(env: &Env, mut flags: BackupFlags) -> anyhow::Result<
     if let Some(lost) = objects_of(&manifest).find(|name| !stored.contains(*name)) {
         bail!("data/{lost} has disappeared; is another backup running?");
     }
-    repository
-        .put_manifest(&manifest_key(&name), manifest.encode_to_vec())
-        .await?;
+    repository.put_manifest(&manifest_key(&name), manifest.encode_to_vec()).await?;
     let (groups, bytes) = (manifest.groups.len(), HumanBytes(copier.pace.passed()));
     println!("Backup {name} is complete: {groups} groups, {bytes} copied.");
     if let Some(keep) = flags.keep {
@@ -121,10 +119,7 @@ fn reusable(earlier: Option<Manifest>, cluster: &str, present: &BTreeSet<String>
         if !objects_of_group(group).all(|name| present.contains(name)) {
             group.header.clear();
             // Later packs go too, because a node must get payloads in their order.
-            let intact = group
-                .packs
-                .iter()
-                .take_while(|pack| present.contains(&pack.digest));
+            let intact = group.packs.iter().take_while(|pack| present.contains(&pack.digest));
             group.packs.truncate(intact.count());
             group.tiered.retain(|_, name| present.contains(name));
         }
@@ -213,9 +208,7 @@ async fn manifest(
 ) -> anyhow::Result<Manifest> {
     let exists = |id: &u64| catalog.group(GroupId(*id)).is_some();
     copier.known.borrow_mut().groups.retain(|id, _| exists(id));
-    let records = chosen
-        .iter()
-        .map(|(_, it)| (Bytes::new(), it.encode_to_vec().into()));
+    let records = chosen.iter().map(|(_, it)| (Bytes::new(), it.encode_to_vec().into()));
     let ids = chosen.iter().flat_map(|(_, record)| &record.partitions);
     Ok(Manifest {
         cluster: copier.nodes.about.cluster.clone(),

@@ -213,12 +213,7 @@ async fn create(env: &Env, flags: &Flags, name: String) -> anyhow::Result<String
         attributes["KmsMasterKeyId"] = key.into();
     }
     let input = json!({ "QueueName": name, "Attributes": attributes });
-    let created = flags
-        .target
-        .connect(env)
-        .await?
-        .ask("CreateQueue", &input)
-        .await?;
+    let created = flags.target.connect(env).await?.ask("CreateQueue", &input).await?;
     let url = created["QueueUrl"].as_str().unwrap_or_default();
     ensure!(!url.is_empty(), "CreateQueue returned no QueueUrl");
     Ok(url.to_owned())

@@ -103,10 +103,7 @@ mod tests {
         let document = document(&flags, &measures, took);
         assert_eq!(document["messages_per_second"], 500.0);
         let operation = &document["operations"][0];
-        assert_eq!(
-            (&operation["calls"], &operation["max_ms"]),
-            (&1_000.into(), &10.007.into())
-        );
+        assert_eq!((&operation["calls"], &operation["max_ms"]), (&1_000.into(), &10.007.into()));
         let p50 = operation["p50_ms"].as_f64().unwrap();
         assert!((4.99..5.01).contains(&p50), "{p50}");
         assert_eq!(document["errors"]["throttled"], 1);

@@ -175,9 +175,7 @@ impl Worker {
                 });
                 let answer = connection.stream("GetShardIterator", &input).await?;
                 let iterator = answer["ShardIterator"].as_str();
-                iterator
-                    .context("GetShardIterator returned no iterator")?
-                    .to_owned()
+                iterator.context("GetShardIterator returned no iterator")?.to_owned()
             }
         };
         let begun = Instant::now();

@@ -57,11 +57,7 @@ impl Ca {
         params.distinguished_name.push(DnType::CommonName, name);
         let key = KeyPair::generate()?;
         let certificate = params.self_signed(&key)?.pem();
-        Ok(Ca {
-            cluster: cluster.to_owned(),
-            certificate,
-            issuer: Issuer::new(params, key),
-        })
+        Ok(Ca { cluster: cluster.to_owned(), certificate, issuer: Issuer::new(params, key) })
     }
 
     /// Loads a CA from its certificate and key.
@@ -73,11 +69,7 @@ impl Ca {
             "ca.crt was not created by `millrace certs ca`; ask that CA to sign your certificates",
         )?;
         let key = KeyPair::from_pem(key).context("ca.key contains no key")?;
-        Ok(Ca {
-            cluster,
-            issuer: Issuer::from_ca_cert_pem(&certificate, key)?,
-            certificate,
-        })
+        Ok(Ca { cluster, issuer: Issuer::from_ca_cert_pem(&certificate, key)?, certificate })
     }
 
     /// The CA's certificate, as PEM.
@@ -94,12 +86,7 @@ impl Ca {
     /// # Errors
     /// If the host is neither a name nor an address.
     pub fn issue_server(&self, host: &str, days: u32) -> anyhow::Result<(String, String)> {
-        self.issue(&Leaf {
-            hosts: &[host.to_owned()],
-            node: false,
-            operator: false,
-            days,
-        })
+        self.issue(&Leaf { hosts: &[host.to_owned()], node: false, operator: false, days })
     }
 
     /// Issues a certificate and its key.

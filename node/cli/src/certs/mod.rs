@@ -78,12 +78,7 @@ pub fn run(certs: &Certs) -> anyhow::Result<()> {
         }
         CertKind::Node { hosts, operator } => {
             let directory = dir.join(file_name(&hosts[0]));
-            let leaf = Leaf {
-                hosts,
-                node: true,
-                operator: *operator,
-                days,
-            };
+            let leaf = Leaf { hosts, node: true, operator: *operator, days };
             issue(dir, &directory, &leaf)?;
             println!(
                 "Copy {0} to the node's machine, and start the node with --peer-tls-dir.",
@@ -93,12 +88,7 @@ pub fn run(certs: &Certs) -> anyhow::Result<()> {
         }
         CertKind::Api { hosts } => {
             let directory = dir.join(format!("api-{}", file_name(&hosts[0])));
-            let leaf = Leaf {
-                hosts,
-                node: false,
-                operator: false,
-                days,
-            };
+            let leaf = Leaf { hosts, node: false, operator: false, days };
             issue(dir, &directory, &leaf)?;
             println!(
                 "Copy {} to each node's machine, and start the nodes with --api-tls-dir. \
@@ -110,12 +100,7 @@ pub fn run(certs: &Certs) -> anyhow::Result<()> {
         }
         CertKind::Operator => {
             let directory = dir.join("operator");
-            let leaf = Leaf {
-                hosts: &[],
-                node: false,
-                operator: true,
-                days,
-            };
+            let leaf = Leaf { hosts: &[], node: false, operator: true, days };
             issue(dir, &directory, &leaf)?;
             println!(
                 "Use it with `millrace status --tls-dir {0}`, or set MILLRACE_TLS_DIR.",
@@ -149,10 +134,7 @@ fn issue(dir: &Path, directory: &Path, leaf: &Leaf<'_>) -> anyhow::Result<()> {
     let read = |name| {
         let path = dir.join(name);
         std::fs::read_to_string(&path).with_context(|| {
-            format!(
-                "cannot read {}; create a CA with `millrace certs ca CLUSTER`",
-                path.display()
-            )
+            format!("cannot read {}; create a CA with `millrace certs ca CLUSTER`", path.display())
         })
     };
     let authority = Ca::read(read("ca.crt")?, &read("ca.key")?)?;

@@ -39,10 +39,7 @@ impl Connection {
             return Ok(Arn::new(service, self.region(), account, queue).to_string());
         }
         let problem = format!("{name:?} is neither a name nor an ARN of {service}");
-        ensure!(
-            !name.is_empty() && !name.contains([':', '/']),
-            Exit::Usage.because(problem)
-        );
+        ensure!(!name.is_empty() && !name.contains([':', '/']), Exit::Usage.because(problem));
         let identity = self.identity().await?;
         let prefix = if service == "kinesis" { "stream/" } else { "" };
         let resource = format!("{prefix}{name}");

@@ -42,17 +42,12 @@ impl ServiceError {
         let json = json.get("Error").unwrap_or(&json);
         let member = |names: [&str; 2]| {
             let found = names.iter().find_map(|name| json[name].as_str());
-            found
-                .map(str::to_owned)
-                .or_else(|| elements(&body, names[0]).next())
+            found.map(str::to_owned).or_else(|| elements(&body, names[0]).next())
         };
         let header = response.headers().get("x-amzn-errortype");
         let header = header.and_then(|value| value.to_str().ok()?.split(':').next());
         let code = member(["Code", "__type"]);
-        let code = code
-            .as_deref()
-            .or(header)
-            .and_then(|code| code.rsplit('#').next());
+        let code = code.as_deref().or(header).and_then(|code| code.rsplit('#').next());
         let status = response.status();
         let fallback = match code {
             Some(_) => "the call failed",
@@ -113,16 +108,12 @@ pub(crate) fn is_not_found(error: &anyhow::Error) -> bool {
 /// The exit code for any error.
 pub(crate) fn exit(error: &anyhow::Error) -> Exit {
     let given = error.downcast_ref().map(|failure: &Failure| failure.exit);
-    given
-        .or(error.downcast_ref().map(ServiceError::exit))
-        .unwrap_or(Exit::Other)
+    given.or(error.downcast_ref().map(ServiceError::exit)).unwrap_or(Exit::Other)
 }
 
 /// Whether a call failed with this error code.
 pub fn has_code(error: &anyhow::Error, code: &str) -> bool {
-    error
-        .downcast_ref()
-        .is_some_and(|error: &ServiceError| error.code == code)
+    error.downcast_ref().is_some_and(|error: &ServiceError| error.code == code)
 }
 
 /// The text of each XML element with this name.

@@ -307,17 +307,13 @@ pub(crate) async fn in_time<T>(call: impl Future<Output = anyhow::Result<T>>) ->
 
 /// The query protocol writes the maps of SNS as numbered entries.
 fn with_entries(mut input: Value) -> Value {
-    for (map, key, value) in [
-        ("Attributes", "key", "value"),
-        ("MessageAttributes", "Name", "Value"),
-    ] {
+    for (map, key, value) in
+        [("Attributes", "key", "value"), ("MessageAttributes", "Name", "Value")]
+    {
         if let Some(Value::Object(members)) = input.get_mut(map) {
             let entries = (1..).zip(std::mem::take(members));
             members.extend(entries.map(|(number, (name, it))| {
-                (
-                    format!("entry.{number}"),
-                    serde_json::json!({ key: name, value: it }),
-                )
+                (format!("entry.{number}"), serde_json::json!({ key: name, value: it }))
             }));
         }
     }

@@ -79,13 +79,7 @@ impl Profile {
             variables => variables,
         };
         let or_placeholder = |value: Option<String>| value.unwrap_or_else(|| PLACEHOLDER.into());
-        Credentials::new(
-            or_placeholder(id),
-            or_placeholder(secret),
-            token,
-            None,
-            "millrace",
-        )
+        Credentials::new(or_placeholder(id), or_placeholder(secret), token, None, "millrace")
     }
 
     fn setting(&self, name: &str) -> Option<String> {
@@ -99,12 +93,7 @@ fn variable(name: &str) -> Option<String> {
 }
 
 fn shared_file(variable_name: &str, file_name: &str) -> PathBuf {
-    let in_home = || {
-        std::env::home_dir()
-            .unwrap_or_default()
-            .join(".aws")
-            .join(file_name)
-    };
+    let in_home = || std::env::home_dir().unwrap_or_default().join(".aws").join(file_name);
     variable(variable_name).map_or_else(in_home, PathBuf::from)
 }
 

@@ -16,9 +16,7 @@ impl Connection {
         let attributes = &self.ask("GetQueueAttributes", &input).await?["Attributes"];
         let arn = attributes["QueueArn"].as_str();
         let arn = arn.context("GetQueueAttributes returned no QueueArn")?;
-        let policy = attributes["Policy"]
-            .as_str()
-            .unwrap_or(r#"{"Version":"2012-10-17"}"#);
+        let policy = attributes["Policy"].as_str().unwrap_or(r#"{"Version":"2012-10-17"}"#);
         let mut policy: Map<String, Value> =
             serde_json::from_str(policy).context("the queue's policy is not a JSON object")?;
         let mut statements = match policy.remove("Statement") {

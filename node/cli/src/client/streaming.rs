@@ -39,9 +39,7 @@ impl Target {
         chunks: impl Stream<Item = Bytes> + Send + 'static,
     ) -> anyhow::Result<(Incoming, JoinSet<hyper::Result<()>>)> {
         let (stream, host, signer) = self.dial(env).await?;
-        let request = request
-            .header("host", host)
-            .header(PAYLOAD_HEADER, "UNSIGNED-PAYLOAD");
+        let request = request.header("host", host).header(PAYLOAD_HEADER, "UNSIGNED-PAYLOAD");
         let mut request = request.body(Bytes::new())?;
         signer.sign(service, &mut request)?;
         let frames = chunks
@@ -50,9 +48,7 @@ impl Target {
             .map(|chunk| Ok::<_, Infallible>(Frame::data(chunk)));
         let (mut sender, connection) = handshake(TokioIo::new(stream)).await?;
         let task = JoinSet::from_iter([connection]);
-        let response = sender
-            .send_request(request.map(|_| StreamBody::new(frames)))
-            .await?;
+        let response = sender.send_request(request.map(|_| StreamBody::new(frames))).await?;
         Ok((body_of(service, &signer.region, response).await?, task))
     }
 }

@@ -91,12 +91,7 @@ impl Target {
     pub async fn connect(&self, env: &Env) -> anyhow::Result<Connection> {
         let (stream, host, signer) = self.dial(env).await?;
         let http = http_client::Connection::open(stream).await?;
-        Ok(Connection {
-            http,
-            host,
-            retry: None,
-            signer,
-        })
+        Ok(Connection { http, host, retry: None, signer })
     }
 
     /// A byte stream to the endpoint, with the `host` header and the signer for its requests.

@@ -52,23 +52,16 @@ pub(super) async fn recover(env: &Env, flags: &Flags) -> anyhow::Result<()> {
         blobs: BlobOptions::default(),
         snapshots: SnapshotOptions::default(),
     };
-    let groups = Groups::start(
-        env.clone(),
-        directory,
-        || open_store(directory, env),
-        peers,
-        options,
-    )
-    .context("cannot open the data directory; is the node stopped?")?;
+    let groups =
+        Groups::start(env.clone(), directory, || open_store(directory, env), peers, options)
+            .context("cannot open the data directory; is the node stopped?")?;
     let had = groups.log_on_disk(GroupId::CATALOG).await?;
     let had = had.context("this node has no replica of the catalog")?;
     let epoch = had.epoch().max(identity.catalog_epoch()) + 1;
     if flags.is_confirmed(&cost(&identity, had, epoch))? {
         // Write the log first. With only the identity updated, the node would treat its own catalog
         // as one of the old epoch.
-        groups
-            .begin_epoch(GroupId::CATALOG, MachineKind::Catalog, epoch, &BTreeSet::new())
-            .await?;
+        groups.begin_epoch(GroupId::CATALOG, MachineKind::Catalog, epoch, &BTreeSet::new()).await?;
         identity.enter_catalog_epoch(epoch, Vec::new())?;
         eprintln!(
             "Recovered the catalog on node {} in epoch {epoch}. Start the node now.",
@@ -82,11 +75,8 @@ pub(super) async fn recover(env: &Env, flags: &Flags) -> anyhow::Result<()> {
 
 fn cost(identity: &Identity, had: OnDisk, epoch: u64) -> String {
     let (index, term) = had.last;
-    let founders: Vec<NodeRecord> = identity
-        .founders()
-        .iter()
-        .map(|founder| founder.record())
-        .collect();
+    let founders: Vec<NodeRecord> =
+        identity.founders().iter().map(|founder| founder.record()).collect();
     let founders: Vec<u64> = founders.iter().map(|founder| founder.node_id).collect();
     format!(
         "node {} of cluster {}, bootstrapped by nodes {founders:?}\n  the catalog's log ends with \

@@ -18,12 +18,7 @@ use crate::operator_tls::OperatorTls;
 #[derive(Args, Debug)]
 pub struct Cluster {
     /// `host:port` of any node's peer listener.
-    #[arg(
-        long,
-        env = "MILLRACE_SERVER",
-        default_value = "127.0.0.1:4567",
-        global = true
-    )]
+    #[arg(long, env = "MILLRACE_SERVER", default_value = "127.0.0.1:4567", global = true)]
     pub server: String,
     /// The operator's certificate.
     #[command(flatten)]
@@ -161,20 +156,13 @@ async fn execute(env: &Env, cluster: Cluster) -> anyhow::Result<()> {
             }
             asker.remove(node).await?;
         }
-        Action::Transfer {
-            what,
-            node,
-            wait,
-            timeout_seconds,
-        } => {
+        Action::Transfer { what, node, wait, timeout_seconds } => {
             let timeout = wait.then(|| Duration::from_secs(timeout_seconds));
             asker.transfer(&what, node, timeout).await?;
         }
-        Action::Retry {
-            what,
-            node,
-            from_peer,
-        } => return asker.retry(&what, node, from_peer, cluster.output).await,
+        Action::Retry { what, node, from_peer } => {
+            return asker.retry(&what, node, from_peer, cluster.output).await;
+        }
         Action::Upgrade { hold, release } => {
             if hold || release {
                 let request = pb::UpgradeRequest { hold };

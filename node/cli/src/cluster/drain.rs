@@ -15,10 +15,7 @@ impl AdminClient {
     pub(super) async fn ensure_lost(&mut self, node: u64) -> anyhow::Result<()> {
         let status = self.status().await?;
         let is_alive = status.nodes.iter().any(|n| n.id == node && n.alive);
-        anyhow::ensure!(
-            !is_alive,
-            "node {node} is not lost: it is reachable; drain it instead"
-        );
+        anyhow::ensure!(!is_alive, "node {node} is not lost: it is reachable; drain it instead");
         Ok(())
     }
 

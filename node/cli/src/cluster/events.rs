@@ -51,11 +51,7 @@ pub struct Flags {
 }
 
 pub(crate) async fn run(env: &Env, flags: Flags) -> anyhow::Result<()> {
-    if flags
-        .since
-        .zip(flags.until)
-        .is_some_and(|(since, until)| since > until)
-    {
+    if flags.since.zip(flags.until).is_some_and(|(since, until)| since > until) {
         anyhow::bail!("--since is later than --until");
     }
     let mut client = AdminClient::connect(&flags.proof.bring(env)?, &flags.server).await?;
@@ -90,10 +86,7 @@ pub(crate) async fn run(env: &Env, flags: Flags) -> anyhow::Result<()> {
 
 fn table(events: &[pb::Event]) -> String {
     let header = ["TIME", "NODE", "KIND", "ACTION", "SUBJECT", "DETAILS"];
-    print::table(header, events.iter().map(row))
-        .into_iter()
-        .map(|line| line + "\n")
-        .collect()
+    print::table(header, events.iter().map(row)).into_iter().map(|line| line + "\n").collect()
 }
 
 fn row(event: &pb::Event) -> [String; 6] {

@@ -26,15 +26,12 @@ impl AdminClient {
         let replicas = self.0.retry(request).await.map_err(said)?.into_inner().replicas;
         match output {
             Output::Json => println!("{}", serde_json::to_string_pretty(&replicas)?),
-            Output::Table => replicas
-                .iter()
-                .for_each(|replica| println!("{}", outcome(replica))),
+            Output::Table => replicas.iter().for_each(|replica| println!("{}", outcome(replica))),
         }
         let was_any = replicas.iter().any(|r| r.state() != State::NotQuarantined);
         anyhow::ensure!(was_any, "no replica of {what} was quarantined");
-        let failed = replicas
-            .iter()
-            .any(|r| matches!(r.state(), State::Quarantined | State::Unreachable));
+        let failed =
+            replicas.iter().any(|r| matches!(r.state(), State::Quarantined | State::Unreachable));
         anyhow::ensure!(!failed, "not every replica of {what} could be opened");
         Ok(())
     }

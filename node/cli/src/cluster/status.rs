@@ -102,9 +102,7 @@ pub async fn run(
     let Some(admin) = admin else {
         return look(env, server, flags, output).await;
     };
-    let node = status::ask(env, admin)
-        .await
-        .with_context(|| format!("no status from {admin}"))?;
+    let node = status::ask(env, admin).await.with_context(|| format!("no status from {admin}"))?;
     let own = node.members.iter().find(|member| member.id == node.node);
     if let Some(own) = own
         && let Ok(status) = ask(env, &own.peer).await

@@ -26,10 +26,7 @@ impl AdminClient {
         let meant = names::groups(&status, what)?;
         let meant: BTreeMap<u64, u64> = meant.iter().map(|g| (g.id, g.version)).collect();
         for group in meant.keys() {
-            let request = pb::TransferRequest {
-                group: *group,
-                node,
-            };
+            let request = pb::TransferRequest { group: *group, node };
             self.0.transfer(request).await.map_err(said)?;
         }
         let Some(timeout) = timeout else {

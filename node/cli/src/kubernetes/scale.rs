@@ -87,10 +87,7 @@ mod tests {
         let rests = r#"{"spec": {"replicas": 0, "ordinals": {"start": 1}}}"#;
         assert_eq!(fates(rests, 1..=1), [PodOutcome::EndsWithAll]);
         let deleted = r#"{"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z"}, "spec": {"replicas": 1}}"#;
-        assert_eq!(
-            fates(deleted, 0..=1),
-            [PodOutcome::EndsWithAll, PodOutcome::EndsWithAll]
-        );
+        assert_eq!(fates(deleted, 0..=1), [PodOutcome::EndsWithAll, PodOutcome::EndsWithAll]);
     }
 
     #[test]

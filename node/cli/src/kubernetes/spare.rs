@@ -62,10 +62,7 @@ mod tests {
         let lag = |pairs: &[(u64, u64)]| pairs.iter().copied().collect();
         let needs = |lag: &BTreeMap<u64, u64>| needs(&[1, 2, 3], lag, 1);
         assert!(!needs(&lag(&[(1, 0), (2, 0), (3, 10)])));
-        assert!(
-            needs(&lag(&[(1, 0), (2, 0), (3, LAG_MAX)])),
-            "node 3 is far behind"
-        );
+        assert!(needs(&lag(&[(1, 0), (2, 0), (3, LAG_MAX)])), "node 3 is far behind");
         assert!(needs(&lag(&[(1, 0), (3, 0)])), "node 2 is away");
     }
 

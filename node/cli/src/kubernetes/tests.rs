@@ -60,11 +60,7 @@ impl FakeApiServer {
         write(directory.path(), "token", "secret\n");
         write(directory.path(), "namespace", "messages");
         let api = ApiServer::new(&Env::real().unwrap(), "127.0.0.1", port, directory.path());
-        FakeApiServer {
-            api,
-            directory,
-            serving,
-        }
+        FakeApiServer { api, directory, serving }
     }
 
     /// The heads of all requests, once they came.
@@ -107,28 +103,14 @@ async fn get(api: &ApiServer) -> Result<Option<Thing>, String> {
 #[tokio::test]
 async fn an_object_is_read_with_the_newest_token() {
     let server = FakeApiServer::new("200 OK", r#"{"name": "a", "more": 1}"#, 2).await;
-    let a = Thing {
-        name: "a".to_owned(),
-    };
+    let a = Thing { name: "a".to_owned() };
     assert_eq!(get(&server.api).await, Ok(Some(a)));
     write(server.directory.path(), "token", "another");
     assert!(get(&server.api).await.is_ok());
     let heads = server.heads().await;
-    assert!(
-        heads[0].starts_with("GET /api/v1/things/a HTTP/1.1\r\n"),
-        "{}",
-        heads[0]
-    );
-    assert!(
-        heads[0].contains("authorization: Bearer secret\r\n"),
-        "{}",
-        heads[0]
-    );
-    assert!(
-        heads[1].contains("authorization: Bearer another\r\n"),
-        "{}",
-        heads[1]
-    );
+    assert!(heads[0].starts_with("GET /api/v1/things/a HTTP/1.1\r\n"), "{}", heads[0]);
+    assert!(heads[0].contains("authorization: Bearer secret\r\n"), "{}", heads[0]);
+    assert!(heads[1].contains("authorization: Bearer another\r\n"), "{}", heads[1]);
 }
 
 #[tokio::test]

@@ -90,14 +90,9 @@ fn settle(
         }
         Err(error) => {
             let remembered = identity::read(env, &data_dir.join(REMEMBERED)).ok().flatten();
-            let zone = remembered
-                .and_then(|zone| String::from_utf8(zone).ok())
-                .unwrap_or(configured);
-            tracing::warn!(
-                zone,
-                error = format!("{error:#}"),
-                "could not read the machine's zone"
-            );
+            let zone =
+                remembered.and_then(|zone| String::from_utf8(zone).ok()).unwrap_or(configured);
+            tracing::warn!(zone, error = format!("{error:#}"), "could not read the machine's zone");
             zone
         }
     }

@@ -84,19 +84,10 @@ impl Change {
     ) -> anyhow::Result<()> {
         let arn = client.resolve("sqs", &self.queue).await?;
         let mut peek = self.selector.of(arn.clone());
-        let is_everything = peek
-            == Peek {
-                arn: arn.clone(),
-                limit: peek.limit,
-                ..Peek::default()
-            };
+        let is_everything = peek == Peek { arn: arn.clone(), limit: peek.limit, ..Peek::default() };
         let advice = "select messages with flags such as --id or --contains, or pass --all";
         ensure!(self.all || !is_everything, Exit::Usage.because(advice));
-        let mut input = Selection {
-            arn,
-            dry_run: Some(self.dry_run),
-            ..Selection::default()
-        };
+        let mut input = Selection { arn, dry_run: Some(self.dry_run), ..Selection::default() };
         let mut body = None;
         let (operation, wanted) = match action {
             Action::Redrive(flags) => {
@@ -106,9 +97,7 @@ impl Change {
                 ("RedriveMessages", Outcome::Moved)
             }
             Action::Release => {
-                peek.state = peek
-                    .state
-                    .or(peek.message_ids.is_none().then_some(State::InFlight));
+                peek.state = peek.state.or(peek.message_ids.is_none().then_some(State::InFlight));
                 ("ReleaseMessages", Outcome::Released)
             }
             Action::Delete => ("DeleteMessages", Outcome::Deleted),
@@ -120,12 +109,7 @@ impl Change {
         let advice = format!("a new body needs one message, but {selected} match; use --id");
         ensure!(body.is_none() || selected == 1, Exit::Usage.because(advice));
 
-        let batches = Batches {
-            operation,
-            input,
-            body,
-            rate: self.rate.filter(|_| !self.dry_run),
-        };
+        let batches = Batches { operation, input, body, rate: self.rate.filter(|_| !self.dry_run) };
         let mut answered = 0;
         let mut table = Table::new(&["ID", "OUTCOME", "TO", "BODY"]);
         let sent = batches.send(client, &mut entries, |batch| {
@@ -160,10 +144,7 @@ impl Change {
         let late = entries.iter().filter(is_in_transit).count();
         let late = (late > 0).then(|| format!("{late} still in transit, so do not purge yet"));
         let gaps = |gap: Option<String>| {
-            gap.or(others)
-                .into_iter()
-                .chain(late)
-                .reduce(|a, b| format!("{a}; {b}"))
+            gap.or(others).into_iter().chain(late).reduce(|a, b| format!("{a}; {b}"))
         };
         match ended.map(gaps) {
             Err(error) if done == 0 => Err(error),
@@ -198,10 +179,7 @@ async fn select(
             entries.push(Entry {
                 id: message.id,
                 preview,
-                receipt: Receipt {
-                    handle,
-                    ..Receipt::default()
-                },
+                receipt: Receipt { handle, ..Receipt::default() },
             });
         }
     }
@@ -228,19 +206,12 @@ impl Batches {
         entries: &mut [Entry],
         mut answered: impl FnMut(&[Entry]),
     ) -> anyhow::Result<()> {
-        let size = self
-            .rate
-            .map_or(u32::MAX, |rate| rate.div_ceil(10))
-            .min(BATCH_MESSAGES_MAX);
-        let pause = self
-            .rate
-            .map_or(Duration::ZERO, |rate| Duration::from_secs(1) * size / rate);
+        let size = self.rate.map_or(u32::MAX, |rate| rate.div_ceil(10)).min(BATCH_MESSAGES_MAX);
+        let pause = self.rate.map_or(Duration::ZERO, |rate| Duration::from_secs(1) * size / rate);
         let (stop, mut progress) = (stop_on_signal()?, Progress::delayed());
         let (mut due, mut left) = (Instant::now(), entries.len());
         for batch in entries.chunks_mut(size as usize) {
-            stop.run_until_cancelled(sleep_until(due))
-                .await
-                .context("interrupted")?;
+            stop.run_until_cancelled(sleep_until(due)).await.context("interrupted")?;
             due = Instant::now() + pause;
             progress.say(format!("{left} messages left"));
             let selected = |entry: &Entry| Selected {

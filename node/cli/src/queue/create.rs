@@ -40,15 +40,9 @@ impl Create {
         }
         if let Some(dead) = &self.dead_letter_queue {
             let problem = "the names of both queues must end with .fifo, or neither";
-            ensure!(
-                is_fifo(dead) == is_fifo(&self.queue),
-                Exit::Usage.because(problem)
-            );
+            ensure!(is_fifo(dead) == is_fifo(&self.queue), Exit::Usage.because(problem));
             let arn = beside(&client.resolve("sqs", &self.queue).await?, dead);
-            match client
-                .ask("GetQueueUrl", &json!({ "QueueName": print::name(dead) }))
-                .await
-            {
+            match client.ask("GetQueueUrl", &json!({ "QueueName": print::name(dead) })).await {
                 Err(error) if is_not_found(&error) && arn != *dead => {
                     let input = json!({ "QueueName": self.queue });
                     let exists = client.ask("GetQueueUrl", &input).await.is_ok();
@@ -77,12 +71,7 @@ async fn create(
     if is_fifo(name) {
         attributes["FifoQueue"] = "true".into();
     }
-    client
-        .ask(
-            "CreateQueue",
-            &json!({ "QueueName": name, "Attributes": attributes }),
-        )
-        .await
+    client.ask("CreateQueue", &json!({ "QueueName": name, "Attributes": attributes })).await
 }
 
 fn is_fifo(name: &str) -> bool {

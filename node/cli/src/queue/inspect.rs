@@ -14,16 +14,7 @@ use crate::print::{self, age, cell, rate, section, table};
 pub(super) async fn list(client: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
     let mut all = map::overview(client, Some(vec![Kind::Queue])).await?;
     all.resources.retain(|queue| queue.missing != Some(true));
-    let header = [
-        "NAME",
-        "VISIBLE",
-        "IN FLIGHT",
-        "DELAYED",
-        "OLDEST",
-        "IN/S",
-        "OUT/S",
-        "TROUBLE",
-    ];
+    let header = ["NAME", "VISIBLE", "IN FLIGHT", "DELAYED", "OLDEST", "IN/S", "OUT/S", "TROUBLE"];
     let rows = all.resources.iter().map(|queue| {
         [
             queue.name.clone(),
@@ -67,23 +58,14 @@ pub(super) async fn why(
             held.waiting.to_string(),
         ]
     });
-    lines.extend(section(
-        ["GROUP", "HELD BY", "RECEIVES", "UNTIL", "WAITING"],
-        held,
-    ));
-    let consumers = found.consumers.iter().map(|it| {
-        [
-            it.principal.clone(),
-            cell(it.address.as_ref()),
-            print::time(it.last_time),
-        ]
-    });
+    lines.extend(section(["GROUP", "HELD BY", "RECEIVES", "UNTIL", "WAITING"], held));
+    let consumers = found
+        .consumers
+        .iter()
+        .map(|it| [it.principal.clone(), cell(it.address.as_ref()), print::time(it.last_time)]);
     lines.extend(section(["CONSUMER", "ADDRESS", "LAST RECEIVE"], consumers));
     shared.print(&json!(found), lines);
-    let is_well = found
-        .verdicts
-        .iter()
-        .all(|verdict| verdict.severity == Severity::Ok);
+    let is_well = found.verdicts.iter().all(|verdict| verdict.severity == Severity::Ok);
     anyhow::ensure!(is_well, Exit::Trouble.because(format!("{queue} needs attention")));
     Ok(())
 }
@@ -93,13 +75,7 @@ pub(super) async fn summarize(
     shared: &Shared,
     arn: String,
 ) -> anyhow::Result<()> {
-    let (mut input, mut groups) = (
-        PageOfResource {
-            arn,
-            next_token: None,
-        },
-        BTreeMap::new(),
-    );
+    let (mut input, mut groups) = (PageOfResource { arn, next_token: None }, BTreeMap::new());
     loop {
         let page: DeadLetterSummary = client.admin("SummarizeDeadLetters", &input).await?;
         for group in page.groups {
@@ -124,9 +100,6 @@ pub(super) async fn summarize(
             cell(it.cause.as_ref()),
         ]
     });
-    shared.print(
-        &json!(groups),
-        table(["MESSAGES", "SOURCE", "HOUR", "CAUSE"], rows),
-    );
+    shared.print(&json!(groups), table(["MESSAGES", "SOURCE", "HOUR", "CAUSE"], rows));
     Ok(())
 }

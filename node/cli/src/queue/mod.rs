@@ -90,11 +90,7 @@ impl Queue {
             Queue::List => inspect::list(client, shared).await,
             Queue::Create(create) => create.run(client, shared).await,
             Queue::Show { queue } => QUEUE.show(client, shared, queue).await,
-            Queue::Send {
-                queue,
-                message,
-                delay,
-            } => {
+            Queue::Send { queue, message, delay } => {
                 let mut input = message.input("MessageBody");
                 input["QueueUrl"] = QUEUE.identify(client, queue).await?;
                 input["DelaySeconds"] = json!(delay);
@@ -103,12 +99,7 @@ impl Queue {
                 Ok(())
             }
             Queue::Receive(receive) => receive.run(client, shared).await,
-            Queue::Peek {
-                queue,
-                summary,
-                viewer,
-                selector,
-            } => {
+            Queue::Peek { queue, summary, viewer, selector } => {
                 let arn = client.resolve("sqs", queue).await?;
                 match summary {
                     true => inspect::summarize(client, shared, arn).await,

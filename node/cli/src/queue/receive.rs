@@ -46,10 +46,7 @@ impl Receive {
             let count = &it["Attributes"]["ApproximateReceiveCount"];
             [&it["MessageId"], count, &it["Body"]].map(|cell| text(cell).to_owned())
         };
-        shared.print(
-            &json!(messages),
-            table(["ID", "RECEIVES", "BODY"], messages.iter().map(row)),
-        );
+        shared.print(&json!(messages), table(["ID", "RECEIVES", "BODY"], messages.iter().map(row)));
         if messages.is_empty() {
             eprintln!("no message; `millrace queue why {}` gives the reason", self.queue);
         }

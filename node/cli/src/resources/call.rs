@@ -25,18 +25,10 @@ impl Call {
                 client.invoke(service, operation, &input).await
             }
             Call::Lambda(method, path, input) => {
-                let body = if input.is_null() {
-                    String::new()
-                } else {
-                    input.to_string()
-                };
+                let body = if input.is_null() { String::new() } else { input.to_string() };
                 let request = Request::builder().method(method).uri(path);
                 let output = client.send("lambda", request, body.into()).await?;
-                Ok(if output.is_empty() {
-                    Value::Null
-                } else {
-                    serde_json::from_slice(&output)?
-                })
+                Ok(if output.is_empty() { Value::Null } else { serde_json::from_slice(&output)? })
             }
             Call::S3(method, path, body) => {
                 let request = Request::builder().method(method).uri(path);

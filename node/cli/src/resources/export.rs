@@ -21,10 +21,7 @@ const HEADER: &str = "\
 pub(super) async fn export(client: &mut Connection, scope: &Scope) -> anyhow::Result<String> {
     let (mut file, mut all) = (HEADER.to_owned(), Resources::new());
     for (kind, section, ..) in KINDS {
-        for name in list(client, kind)
-            .await
-            .with_context(|| format!("cannot list {section}"))?
-        {
+        for name in list(client, kind).await.with_context(|| format!("cannot list {section}"))? {
             let found = describe(client, kind, &name, &scope.arn(kind, &name)).await;
             let found = found.with_context(|| format!("cannot read {section}.{name}"))?;
             let Some(mut found) = found else { continue };

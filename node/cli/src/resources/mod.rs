@@ -51,16 +51,9 @@ pub(crate) async fn apply(env: &Env, mut flags: Apply) -> anyhow::Result<()> {
     let mut report = Vec::new();
     for mut step in file.plan(&mut client).await.context("nothing was changed")? {
         if !flags.dry_run {
-            run(&mut step, &mut client)
-                .await
-                .context("stopped; earlier changes remain")?;
+            run(&mut step, &mut client).await.context("stopped; earlier changes remain")?;
         }
-        let Step {
-            action,
-            resource,
-            detail,
-            ..
-        } = step;
+        let Step { action, resource, detail, .. } = step;
         if matches!(flags.output, Output::Table) {
             writeln!(
                 std::io::stdout(),
@@ -124,8 +117,7 @@ impl Declarations {
             };
             ensure!(all.is_object(), "write each of the {section} as [{section}.NAME]");
             for (name, settings) in members(all) {
-                file.resources
-                    .insert((kind, name.clone()), check(kind, name, settings.clone())?);
+                file.resources.insert((kind, name.clone()), check(kind, name, settings.clone())?);
             }
         }
         Ok(file)
@@ -159,19 +151,8 @@ impl Declarations {
             let (arn, region, steps) = (&scope.arn(kind, name), &scope.region, &mut all);
             let found = read::describe(client, kind, name, arn).await.with_context(path)?;
             let current = &found.unwrap_or_default();
-            let wanted = self
-                .resolve(&scope, settings.clone(), current)
-                .with_context(path)?;
-            Plan {
-                kind,
-                name,
-                arn,
-                region,
-                current,
-                steps,
-            }
-            .add(wanted)
-            .with_context(path)?;
+            let wanted = self.resolve(&scope, settings.clone(), current).with_context(path)?;
+            Plan { kind, name, arn, region, current, steps }.add(wanted).with_context(path)?;
         }
         all.sort_by_key(|step| step.is_link);
         Ok(all)
@@ -185,9 +166,7 @@ impl Declarations {
             policy.normalize(&scope.region);
             serde_json::from_str::<Value>(&policy.into_json()).ok()
         };
-        let policy = serde_json::from_str(text(&current["Policy"]))
-            .ok()
-            .and_then(normalize);
+        let policy = serde_json::from_str(text(&current["Policy"])).ok().and_then(normalize);
         if policy.is_some() && policy == normalize(wanted["Policy"].clone()) {
             take(&mut wanted, &["Policy"]);
         }
@@ -206,19 +185,11 @@ impl Declarations {
 fn check(kind: Kind, name: &str, mut settings: Value) -> anyhow::Result<Value> {
     let (section, is_fifo) = (kind.section(), name.ends_with(".fifo"));
     let path = format!("{section}.{name}");
-    ensure!(
-        !name.is_empty() && call::encode(name) == name,
-        "{path} has an invalid name"
-    );
-    ensure!(
-        settings.get("fifo").is_none(),
-        "quote a name with a dot: [{section}.\"{name}.fifo\"]"
-    );
+    ensure!(!name.is_empty() && call::encode(name) == name, "{path} has an invalid name");
+    ensure!(settings.get("fifo").is_none(), "quote a name with a dot: [{section}.\"{name}.fifo\"]");
     schema::check(&SCHEMA[section], &mut settings, &path)?;
     for key in ["FifoQueue", "FifoTopic"] {
-        let fits = take(&mut settings, &[key])
-            .get(key)
-            .is_none_or(|given| *given == is_fifo);
+        let fits = take(&mut settings, &[key]).get(key).is_none_or(|given| *given == is_fifo);
         ensure!(fits, "{path}: {key} is true exactly if the name ends in .fifo");
         if is_fifo && SCHEMA[section].get(key).is_some() {
             settings[key] = json!(true);
@@ -228,10 +199,7 @@ fn check(kind: Kind, name: &str, mut settings: Value) -> anyhow::Result<Value> {
         let links = items(&settings[key]);
         for link in links {
             let same = links.iter().filter(|other| is_same_link(link, other));
-            ensure!(
-                same.count() == 1,
-                "{path}.{key} has two entries for the same target"
-            );
+            ensure!(same.count() == 1, "{path}.{key} has two entries for the same target");
         }
     }
     Ok(settings)
@@ -239,10 +207,7 @@ fn check(kind: Kind, name: &str, mut settings: Value) -> anyhow::Result<Value> {
 
 async fn scope(client: &mut Connection) -> anyhow::Result<Scope> {
     let account = text(&client.identity().await?["Account"]).to_owned();
-    Ok(Scope {
-        account,
-        region: client.region().to_owned(),
-    })
+    Ok(Scope { account, region: client.region().to_owned() })
 }
 
 async fn run(step: &mut Step, client: &mut Connection) -> anyhow::Result<()> {

@@ -26,12 +26,7 @@ pub(super) const KINDS: [(Kind, &str, &str, &str); 7] = [
     (Kind::Table, "tables", "dynamodb", "table/"),
     (Kind::Function, "functions", "lambda", "function:"),
     (Kind::Bucket, "buckets", "s3", ""),
-    (
-        Kind::DeliveryStream,
-        "delivery-streams",
-        "firehose",
-        "deliverystream/",
-    ),
+    (Kind::DeliveryStream, "delivery-streams", "firehose", "deliverystream/"),
 ];
 
 impl Kind {
@@ -67,18 +62,14 @@ impl Scope {
     /// Replaces references and placeholders.
     pub(super) fn resolve(&self, settings: &mut Value, all: &Resources) -> anyhow::Result<()> {
         for (key, text) in strings("", settings) {
-            *text = text
-                .replace("${account}", &self.account)
-                .replace("${region}", &self.region);
+            *text = text.replace("${account}", &self.account).replace("${region}", &self.region);
             let is_bare_name =
                 !text.is_empty() && !text.contains(':') && !text.starts_with("queues.");
             ensure!(
                 key != "deadLetterTargetArn" || !is_bare_name,
                 "{key} takes an ARN, or a reference such as \"queues.{text}\""
             );
-            let reference = text
-                .split_once('.')
-                .filter(|_| takes_arn(key) && !text.contains('@'));
+            let reference = text.split_once('.').filter(|_| takes_arn(key) && !text.contains('@'));
             let Some((section, name)) = reference else {
                 continue;
             };
@@ -86,10 +77,7 @@ impl Scope {
                 *text = Arn::iam(&self.region, &self.account, &format!("role/{name}")).to_string();
             } else if let Some(kind) = Kind::of(section) {
                 let is_declared = all.contains_key(&(kind, name.to_owned()));
-                ensure!(
-                    is_declared,
-                    "{text} is not in the file; declare it, or give an ARN"
-                );
+                ensure!(is_declared, "{text} is not in the file; declare it, or give an ARN");
                 *text = self.arn(kind, name);
             }
         }
@@ -130,10 +118,7 @@ fn strings<'a>(key: &'a str, value: &'a mut Value) -> Vec<(&'a str, &'a mut Stri
         _ if matches!(key, "Tags" | "FilterPolicy" | "FilterCriteria") => Vec::new(),
         Value::String(text) => vec![(key, text)],
         Value::Array(items) => items.iter_mut().flat_map(|item| strings(key, item)).collect(),
-        Value::Object(all) => all
-            .iter_mut()
-            .flat_map(|(key, item)| strings(key, item))
-            .collect(),
+        Value::Object(all) => all.iter_mut().flat_map(|(key, item)| strings(key, item)).collect(),
         _ => Vec::new(),
     }
 }

@@ -70,13 +70,7 @@ impl Plan<'_> {
     fn push(&mut self, is_link: bool, action: &'static str, detail: String, calls: Vec<Call>) {
         if !calls.is_empty() || action == "skip" {
             let resource = format!("{}.{}", self.kind.section(), self.name);
-            self.steps.push(Step {
-                is_link,
-                action,
-                resource,
-                detail,
-                calls,
-            });
+            self.steps.push(Step { is_link, action, resource, detail, calls });
         }
     }
 
@@ -89,11 +83,9 @@ impl Plan<'_> {
                 "CreateQueue",
                 json!({"QueueName": name, "Attributes": attributes(&input)}),
             ),
-            Kind::Topic => Invoke(
-                SNS,
-                "CreateTopic",
-                json!({"Name": name, "Attributes": attributes(&input)}),
-            ),
+            Kind::Topic => {
+                Invoke(SNS, "CreateTopic", json!({"Name": name, "Attributes": attributes(&input)}))
+            }
             Kind::Stream => Invoke(KINESIS, "CreateStream", named("StreamName")),
             Kind::Table => Invoke(DYNAMODB, "CreateTable", named("TableName")),
             Kind::Function => Lambda("POST", FUNCTIONS.to_owned(), named("FunctionName")),
@@ -105,11 +97,7 @@ impl Plan<'_> {
             }
             Kind::Bucket => {
                 let region = xml::element("LocationConstraint", self.region);
-                S3(
-                    "PUT",
-                    format!("/{name}"),
-                    xml::element("CreateBucketConfiguration", &region),
-                )
+                S3("PUT", format!("/{name}"), xml::element("CreateBucketConfiguration", &region))
             }
         }
     }
@@ -134,20 +122,17 @@ impl Plan<'_> {
                 (_, "RetentionPeriodHours") => stream("IncreaseStreamRetentionPeriod", member),
                 (_, "StreamModeDetails") => stream("UpdateStreamMode", member),
                 (_, "MaxRecordSizeInKiB") => stream("UpdateMaxRecordSize", member),
-                (_, "KeyId") => stream(
-                    "StartStreamEncryption",
-                    json!({key: value, "EncryptionType": "KMS"}),
-                ),
+                (_, "KeyId") => {
+                    stream("StartStreamEncryption", json!({key: value, "EncryptionType": "KMS"}))
+                }
                 (_, "ShardCount") => {
                     let input =
                         json!({"TargetShardCount": value, "ScalingType": "UNIFORM_SCALING"});
                     stream("UpdateShardCount", input)
                 }
-                (_, "TimeToLiveSpecification") => Invoke(
-                    DYNAMODB,
-                    "UpdateTimeToLive",
-                    json!({"TableName": name, key: value}),
-                ),
+                (_, "TimeToLiveSpecification") => {
+                    Invoke(DYNAMODB, "UpdateTimeToLive", json!({"TableName": name, key: value}))
+                }
                 (_, "Code") => Lambda("PUT", format!("{FUNCTIONS}/{name}/code"), value.clone()),
                 (_, "ReservedConcurrentExecutions") => {
                     Lambda("PUT", format!("/2017-10-31/functions/{name}/concurrency"), member)
@@ -176,22 +161,14 @@ impl Plan<'_> {
                 Invoke(SQS, "SetQueueAttributes", input)
             }
             Kind::Function => Lambda("PUT", format!("{FUNCTIONS}/{name}/configuration"), together),
-            _ => Invoke(
-                DYNAMODB,
-                "UpdateTable",
-                merge(&together, &json!({"TableName": name})),
-            ),
+            _ => Invoke(DYNAMODB, "UpdateTable", merge(&together, &json!({"TableName": name}))),
         });
         Ok(calls)
     }
 
     fn tag(&self, tags: &Value) -> Call {
-        let Plan {
-            name, arn, current, ..
-        } = *self;
-        let list: Value = members(tags)
-            .map(|tag| json!({"Key": tag.0, "Value": tag.1}))
-            .collect();
+        let Plan { name, arn, current, .. } = *self;
+        let list: Value = members(tags).map(|tag| json!({"Key": tag.0, "Value": tag.1})).collect();
         match self.kind {
             Kind::Queue => Invoke(SQS, "TagQueue", json!({"QueueUrl": name, "Tags": tags})),
             Kind::Topic => Invoke(SNS, "TagResource", json!({"ResourceArn": arn, "Tags": list})),
@@ -201,11 +178,9 @@ impl Plan<'_> {
             Kind::Table => {
                 Invoke(DYNAMODB, "TagResource", json!({"ResourceArn": arn, "Tags": list}))
             }
-            Kind::Function => Lambda(
-                "POST",
-                format!("/2017-03-31/tags/{}", encode(arn)),
-                json!({"Tags": tags}),
-            ),
+            Kind::Function => {
+                Lambda("POST", format!("/2017-03-31/tags/{}", encode(arn)), json!({"Tags": tags}))
+            }
             Kind::Bucket => {
                 let all = merge(&current["Tags"], tags);
                 S3("PUT", format!("/{name}?tagging"), xml::write_tags(&all))
@@ -240,15 +215,9 @@ impl Plan<'_> {
         // A nested filter is valid only while the scope is the body.
         ordered.sort_by_key(|(_, value)| (*value != "MessageBody", *value == "MessageAttributes"));
         let (call, arn) = ("SetSubscriptionAttributes", text(&current["SubscriptionArn"]));
-        let calls = ordered
-            .iter()
-            .map(|(key, value)| set(call, "SubscriptionArn", arn, key, value));
-        self.push(
-            true,
-            "update",
-            format!("{detail}: {}", keys(&changed)),
-            calls.collect(),
-        );
+        let calls =
+            ordered.iter().map(|(key, value)| set(call, "SubscriptionArn", arn, key, value));
+        self.push(true, "update", format!("{detail}: {}", keys(&changed)), calls.collect());
     }
 
     fn mapping(&mut self, schema: &Value, wanted: &Value) -> anyhow::Result<()> {
@@ -256,23 +225,12 @@ impl Plan<'_> {
         let all = items(&self.current["EventSourceMappings"]);
         let Some(current) = all.iter().find(|one| is_same_link(wanted, one)) else {
             let input = merge(wanted, &json!({"FunctionName": self.name}));
-            self.push(
-                true,
-                "create",
-                detail,
-                vec![Lambda("POST", MAPPINGS.to_owned(), input)],
-            );
+            self.push(true, "create", detail, vec![Lambda("POST", MAPPINGS.to_owned(), input)]);
             return Ok(());
         };
         let mut changed = difference(schema, wanted, current);
-        let fixed = keys(&take(
-            &mut changed,
-            &["StartingPosition", "StartingPositionTimestamp"],
-        ));
-        ensure!(
-            fixed.is_empty(),
-            "{detail}: {fixed} differs, and apply cannot change it"
-        );
+        let fixed = keys(&take(&mut changed, &["StartingPosition", "StartingPositionTimestamp"]));
+        ensure!(fixed.is_empty(), "{detail}: {fixed} differs, and apply cannot change it");
         if changed != json!({}) {
             let detail = format!("{detail}: {}", keys(&changed));
             let path = format!("{MAPPINGS}/{}", text(&current["UUID"]));
@@ -292,11 +250,7 @@ impl Plan<'_> {
             }
         }
         if rules != before {
-            let call = S3(
-                "PUT",
-                format!("/{}?notification", self.name),
-                xml::write_rules(&rules),
-            );
+            let call = S3("PUT", format!("/{}?notification", self.name), xml::write_rules(&rules));
             self.push(true, "update", "Notifications".to_owned(), vec![call]);
         }
     }
@@ -304,14 +258,7 @@ impl Plan<'_> {
 
 /// Whether a declared subscription, mapping or notification means `other`.
 pub(super) fn is_same_link(wanted: &Value, other: &Value) -> bool {
-    let keys = [
-        "Protocol",
-        "Endpoint",
-        "EventSourceArn",
-        "DestinationArn",
-        "Prefix",
-        "Suffix",
-    ];
+    let keys = ["Protocol", "Endpoint", "EventSourceArn", "DestinationArn", "Prefix", "Suffix"];
     match wanted.get("Id") {
         Some(id) => *id == other["Id"],
         None => keys.iter().all(|key| text(&wanted[key]) == text(&other[key])),
@@ -324,23 +271,15 @@ fn difference(schema: &Value, wanted: &Value, described: &Value) -> Value {
 
 /// Moves some members into an object of their own.
 pub(super) fn take(object: &mut Value, keys: &[&str]) -> Value {
-    keys.iter()
-        .filter_map(|key| object.as_object_mut()?.remove_entry(*key))
-        .collect()
+    keys.iter().filter_map(|key| object.as_object_mut()?.remove_entry(*key)).collect()
 }
 
 fn merge(old: &Value, new: &Value) -> Value {
-    members(old)
-        .chain(members(new))
-        .map(|(key, value)| (key, value.clone()))
-        .collect()
+    members(old).chain(members(new)).map(|(key, value)| (key, value.clone())).collect()
 }
 
 fn keys(object: &Value) -> String {
-    members(object)
-        .map(|(key, _)| key.as_str())
-        .collect::<Vec<_>>()
-        .join(", ")
+    members(object).map(|(key, _)| key.as_str()).collect::<Vec<_>>().join(", ")
 }
 
 /// SQS and SNS take each attribute as a string.

@@ -15,28 +15,14 @@ use crate::client::{
 pub(super) async fn list(client: &mut Connection, kind: Kind) -> anyhow::Result<Vec<String>> {
     let all = match kind {
         Kind::Queue => {
-            pages(
-                client,
-                SQS,
-                "ListQueues",
-                json!({"MaxResults": 1000}),
-                "QueueUrls",
-            )
-            .await?
+            pages(client, SQS, "ListQueues", json!({"MaxResults": 1000}), "QueueUrls").await?
         }
         Kind::Topic => pages(client, SNS, "ListTopics", json!({}), "Topics").await?,
         Kind::Stream => pages(client, KINESIS, "ListStreams", json!({}), "StreamNames").await?,
         Kind::Table => pages(client, DYNAMODB, "ListTables", json!({}), "TableNames").await?,
         Kind::Function => lambda_pages(client, FUNCTIONS, "", "Functions").await?,
         Kind::DeliveryStream => {
-            pages(
-                client,
-                FIREHOSE,
-                "ListDeliveryStreams",
-                json!({}),
-                "DeliveryStreamNames",
-            )
-            .await?
+            pages(client, FIREHOSE, "ListDeliveryStreams", json!({}), "DeliveryStreamNames").await?
         }
         Kind::Bucket => {
             let path = format!("/?bucket-region={}", client.region());
@@ -47,13 +33,8 @@ pub(super) async fn list(client: &mut Connection, kind: Kind) -> anyhow::Result<
             };
         }
     };
-    let ids = all
-        .iter()
-        .map(|one| one.get("TopicArn").or(one.get("FunctionName")).unwrap_or(one));
-    Ok(ids
-        .filter_map(|id| text(id).rsplit(['/', ':']).next())
-        .map(str::to_owned)
-        .collect())
+    let ids = all.iter().map(|one| one.get("TopicArn").or(one.get("FunctionName")).unwrap_or(one));
+    Ok(ids.filter_map(|id| text(id).rsplit(['/', ':']).next()).map(str::to_owned).collect())
 }
 
 /// A resource's settings, among other members. `None` if it does not exist.
@@ -81,9 +62,7 @@ pub(super) async fn describe(
 async fn queue(client: &mut Connection, name: &str) -> anyhow::Result<Value> {
     let input = json!({"QueueUrl": name, "AttributeNames": ["All"]});
     let mut queue = object(&client.invoke(SQS, "GetQueueAttributes", &input).await?["Attributes"]);
-    let tags = client
-        .invoke(SQS, "ListQueueTags", &json!({"QueueUrl": name}))
-        .await?;
+    let tags = client.invoke(SQS, "ListQueueTags", &json!({"QueueUrl": name})).await?;
     queue["Tags"] = object(&tags["Tags"]);
     Ok(queue)
 }
@@ -91,9 +70,7 @@ async fn queue(client: &mut Connection, name: &str) -> anyhow::Result<Value> {
 async fn topic(client: &mut Connection, arn: &str) -> anyhow::Result<Value> {
     let input = json!({"TopicArn": arn});
     let mut topic = object(&client.invoke(SNS, "GetTopicAttributes", &input).await?["Attributes"]);
-    let tags = client
-        .invoke(SNS, "ListTagsForResource", &json!({"ResourceArn": arn}))
-        .await?;
+    let tags = client.invoke(SNS, "ListTagsForResource", &json!({"ResourceArn": arn})).await?;
     topic["Tags"] = object(&tags["Tags"]);
     let mut all = pages(client, SNS, "ListSubscriptionsByTopic", input, "Subscriptions").await?;
     all.retain(|one| one["SubscriptionArn"] != "Deleted");
@@ -112,16 +89,12 @@ pub(super) fn is_pending(subscription: &Value) -> bool {
 }
 
 async fn stream(client: &mut Connection, arn: &str) -> anyhow::Result<Value> {
-    let reply = client
-        .invoke(KINESIS, "DescribeStreamSummary", &json!({"StreamARN": arn}))
-        .await?;
+    let reply = client.invoke(KINESIS, "DescribeStreamSummary", &json!({"StreamARN": arn})).await?;
     let mut stream = object(&reply["StreamDescriptionSummary"]);
     if stream["StreamModeDetails"]["StreamMode"] == "PROVISIONED" {
         stream["ShardCount"] = stream["OpenShardCount"].take();
     }
-    let tags = client
-        .invoke(KINESIS, "ListTagsForResource", &json!({"ResourceARN": arn}))
-        .await?;
+    let tags = client.invoke(KINESIS, "ListTagsForResource", &json!({"ResourceARN": arn})).await?;
     stream["Tags"] = object(&tags["Tags"]);
     Ok(stream)
 }
@@ -134,21 +107,14 @@ async fn table(client: &mut Connection, name: &str, arn: &str) -> anyhow::Result
     let mut expiry = object(&reply["TimeToLiveDescription"]);
     expiry["Enabled"] = json!(expiry["TimeToLiveStatus"] == "ENABLED");
     table["TimeToLiveSpecification"] = expiry;
-    let tags = pages(
-        client,
-        DYNAMODB,
-        "ListTagsOfResource",
-        json!({"ResourceArn": arn}),
-        "Tags",
-    );
+    let tags = pages(client, DYNAMODB, "ListTagsOfResource", json!({"ResourceArn": arn}), "Tags");
     table["Tags"] = object(&tags.await?.into());
     Ok(table)
 }
 
 async fn function(client: &mut Connection, name: &str, arn: &str) -> anyhow::Result<Value> {
-    let reply = Call::Lambda("GET", format!("{FUNCTIONS}/{name}"), Value::Null)
-        .send(client)
-        .await?;
+    let reply =
+        Call::Lambda("GET", format!("{FUNCTIONS}/{name}"), Value::Null).send(client).await?;
     let mut function = object(&reply["Configuration"]);
     let reserved = "ReservedConcurrentExecutions";
     function[reserved] = reply["Concurrency"][reserved].clone();
@@ -177,24 +143,13 @@ async fn delivery_stream(client: &mut Connection, name: &str) -> anyhow::Result<
     let reply = client.invoke(FIREHOSE, "DescribeDeliveryStream", &input).await?;
     let mut stream = object(&reply["DeliveryStreamDescription"]);
     for (key, path) in [
-        (
-            "DeliveryStreamEncryptionConfigurationInput",
-            "/DeliveryStreamEncryptionConfiguration",
-        ),
-        (
-            "ExtendedS3DestinationConfiguration",
-            "/Destinations/0/ExtendedS3DestinationDescription",
-        ),
-        (
-            "KinesisStreamSourceConfiguration",
-            "/Source/KinesisStreamSourceDescription",
-        ),
+        ("DeliveryStreamEncryptionConfigurationInput", "/DeliveryStreamEncryptionConfiguration"),
+        ("ExtendedS3DestinationConfiguration", "/Destinations/0/ExtendedS3DestinationDescription"),
+        ("KinesisStreamSourceConfiguration", "/Source/KinesisStreamSourceDescription"),
     ] {
         stream[key] = json!(stream.pointer(path));
     }
-    let tags = client
-        .invoke(FIREHOSE, "ListTagsForDeliveryStream", &input)
-        .await?;
+    let tags = client.invoke(FIREHOSE, "ListTagsForDeliveryStream", &input).await?;
     stream["Tags"] = object(&tags["Tags"]);
     Ok(stream)
 }

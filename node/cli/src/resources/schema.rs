@@ -63,10 +63,7 @@ pub(super) fn trim(schema: &Value, value: &Value) -> Option<Value> {
         value => value.clone(),
     };
     let value: Value = match schema {
-        Value::Array(_) => items(&value)
-            .iter()
-            .filter_map(|item| trim(&schema[0], item))
-            .collect(),
+        Value::Array(_) => items(&value).iter().filter_map(|item| trim(&schema[0], item)).collect(),
         Value::Object(keys) => keys
             .iter()
             .filter_map(|(key, schema)| Some((key, trim(schema, value.get(key)?)?)))

@@ -21,10 +21,7 @@ fn leaf(name: &str, value: &str) -> String {
 /// The contents of all elements with a name. In S3's replies, only the root has attributes.
 fn contents<'a>(xml: &'a str, name: &str) -> Vec<&'a str> {
     let (open, close) = (format!("<{name}>"), format!("</{name}>"));
-    xml.split(&open)
-        .skip(1)
-        .filter_map(|rest| Some(rest.split_once(&close)?.0))
-        .collect()
+    xml.split(&open).skip(1).filter_map(|rest| Some(rest.split_once(&close)?.0)).collect()
 }
 
 pub(super) fn texts(xml: &str, name: &str) -> Vec<String> {
@@ -60,28 +57,16 @@ pub(super) fn read_rules(xml: &str) -> Value {
 pub(super) fn write_rules(rules: &[Value]) -> String {
     let write = |rule: &Value| {
         let arn = text(&rule["DestinationArn"]);
-        let row = DESTINATIONS
-            .iter()
-            .find(|row| arn.split(':').nth(2) == Some(row.0));
+        let row = DESTINATIONS.iter().find(|row| arn.split(':').nth(2) == Some(row.0));
         // The node rejects any other ARN.
         let name = row.map_or("Queue", |row| row.1);
         let mut xml = leaf("Id", text(&rule["Id"])) + &leaf(name, arn);
-        xml.extend(
-            items(&rule["Events"])
-                .iter()
-                .map(|event| leaf("Event", text(event))),
-        );
+        xml.extend(items(&rule["Events"]).iter().map(|event| leaf("Event", text(event))));
         let filters = ["Prefix", "Suffix"].into_iter().filter_map(|key| {
-            Some(element(
-                "FilterRule",
-                &(leaf("Name", key) + &leaf("Value", rule[key].as_str()?)),
-            ))
+            Some(element("FilterRule", &(leaf("Name", key) + &leaf("Value", rule[key].as_str()?))))
         });
         xml += &element("Filter", &element("S3Key", &filters.collect::<String>()));
         element(&format!("{name}Configuration"), &xml)
     };
-    element(
-        "NotificationConfiguration",
-        &rules.iter().map(write).collect::<String>(),
-    )
+    element("NotificationConfiguration", &rules.iter().map(write).collect::<String>())
 }

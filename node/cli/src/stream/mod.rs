@@ -70,9 +70,8 @@ impl Stream {
         let mut client = shared.target.client(env).await?;
         match self {
             Stream::List => {
-                let names = client
-                    .list(KINESIS, "ListStreams", "StreamNames", ["NextToken"; 2])
-                    .await?;
+                let names =
+                    client.list(KINESIS, "ListStreams", "StreamNames", ["NextToken"; 2]).await?;
                 shared.print(&json!(names), names.iter().map(|name| text(name).to_owned()));
             }
             Stream::Create { create, shards } => {
@@ -89,19 +88,10 @@ impl Stream {
                 let put = client.stream("PutRecord", &put).await?;
                 shared.print(
                     &put,
-                    [format!(
-                        "{} {}",
-                        text(&put["ShardId"]),
-                        text(&put["SequenceNumber"])
-                    )],
+                    [format!("{} {}", text(&put["ShardId"]), text(&put["SequenceNumber"]))],
                 );
             }
-            Stream::Peek {
-                stream,
-                shard,
-                viewer,
-                selector,
-            } => {
+            Stream::Peek { stream, shard, viewer, selector } => {
                 let mut peek = selector.of(client.resolve("kinesis", stream).await?);
                 peek.shard_id = shard.clone();
                 viewer.run(&mut client, shared, peek).await?;
@@ -109,9 +99,7 @@ impl Stream {
             Stream::Stats(stats) => stats::run(env, Client(client), shared, stats).await?,
             Stream::Tail(tail) => {
                 let (stop, client) = (crate::stop_on_signal()?, &mut Client(client));
-                stop.run_until_cancelled(tail::run(client, shared, tail))
-                    .await
-                    .transpose()?;
+                stop.run_until_cancelled(tail::run(client, shared, tail)).await.transpose()?;
             }
             Stream::Delete(flags) => STREAM.delete(&mut client, shared, flags).await?,
         }
@@ -136,18 +124,10 @@ async fn show(client: &mut Connection, shared: &Shared, stream: &str) -> anyhow:
             shard.parents.join(" "),
         ]
     });
-    lines.extend(section(
-        ["SHARD", "STATE", "HASH KEYS", "STORED", "IN/S", "PARENTS"],
-        shards,
-    ));
+    lines.extend(section(["SHARD", "STATE", "HASH KEYS", "STORED", "IN/S", "PARENTS"], shards));
     let consumers = stream.consumers.iter().map(|it| {
         let lag = it.lag_millis.map(|ms| format!("{:.1} s", ms as f64 / 1e3));
-        [
-            it.name.clone(),
-            word(it.kind),
-            cell(lag),
-            cell(it.detail.as_ref()),
-        ]
+        [it.name.clone(), word(it.kind), cell(lag), cell(it.detail.as_ref())]
     });
     lines.extend(section(["CONSUMER", "KIND", "LAG", "DETAILS"], consumers));
     shown["Shards"] = json!(stream.shards);

@@ -123,15 +123,7 @@ fn add(shards: &mut Shards, line: &str, region: &str, stream: &str) -> Option<()
 }
 
 fn table(rates: &[Value]) -> Vec<String> {
-    let header = [
-        "SHARD",
-        "IN/S",
-        "KIB/S IN",
-        "OUT/S",
-        "KIB/S OUT",
-        "THROTTLED/S",
-        "BEHIND S",
-    ];
+    let header = ["SHARD", "IN/S", "KIB/S IN", "OUT/S", "KIB/S OUT", "THROTTLED/S", "BEHIND S"];
     let row = |shard: &Value| {
         let whole =
             |name: &str, unit: f64| format!("{:.0}", shard[name].as_f64().unwrap_or(0.0) / unit);

@@ -107,14 +107,8 @@ fn beginning(shards: &[Value], from_beginning: bool) -> (Vec<&str>, BTreeMap<Str
 }
 
 fn print(shared: &Shared, record: &Value) -> anyhow::Result<()> {
-    let data = STANDARD
-        .decode(text(&record["Data"]))
-        .context("the record's data is not base64")?;
-    let line = format!(
-        "{} {}",
-        text(&record["PartitionKey"]),
-        String::from_utf8_lossy(&data)
-    );
+    let data = STANDARD.decode(text(&record["Data"])).context("the record's data is not base64")?;
+    let line = format!("{} {}", text(&record["PartitionKey"]), String::from_utf8_lossy(&data));
     let is_open = shared.print_item(record, &line);
     anyhow::ensure!(is_open, Exit::ClosedPipe.because("cannot write the output"));
     Ok(())

@@ -63,12 +63,7 @@ fn filter(text: &str) -> Result<EnvFilter, String> {
 
 #[test]
 fn a_filter_needs_a_level() {
-    for good in [
-        "debug",
-        "info,raft=debug",
-        "warn,node::cluster::bootstrap=trace",
-        "off",
-    ] {
+    for good in ["debug", "info,raft=debug", "warn,node::cluster::bootstrap=trace", "off"] {
         assert!(filter(good).is_ok(), "{good}");
     }
     for bad in ["verbose", "info,raft", "raft=loud", "warn, raft=debug", ","] {

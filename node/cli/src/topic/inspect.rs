@@ -26,15 +26,7 @@ pub(super) async fn show(
         topic.subscriptions.extend(page.subscriptions);
         topic.next_token = page.next_token;
     }
-    let header = [
-        "PROTOCOL",
-        "ENDPOINT",
-        "DELIVERED",
-        "FILTERED",
-        "FAILED",
-        "FILTER",
-        "TROUBLE",
-    ];
+    let header = ["PROTOCOL", "ENDPOINT", "DELIVERED", "FILTERED", "FAILED", "FILTER", "TROUBLE"];
     let rows = topic.subscriptions.iter().map(|it| {
         let last_error = it.last_error.as_ref().map(|error| format!("last error: {error}"));
         [
@@ -47,10 +39,7 @@ pub(super) async fn show(
             cell(it.trouble.clone().or(last_error)),
         ]
     });
-    shared.print(
-        &json!(topic),
-        [fields(&json!(topic.attributes)), section(header, rows)].concat(),
-    );
+    shared.print(&json!(topic), [fields(&json!(topic.attributes)), section(header, rows)].concat());
     Ok(())
 }
 

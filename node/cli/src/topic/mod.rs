@@ -83,13 +83,8 @@ impl Topic {
                 shared.print(&json!(topics), names.map(str::to_owned));
             }
             Topic::Create(flags) => {
-                let fifo = flags
-                    .name
-                    .ends_with(".fifo")
-                    .then(|| json!({ "FifoTopic": "true" }));
-                TOPIC
-                    .create(client, shared, flags, json!({ "Attributes": fifo }))
-                    .await?;
+                let fifo = flags.name.ends_with(".fifo").then(|| json!({ "FifoTopic": "true" }));
+                TOPIC.create(client, shared, flags, json!({ "Attributes": fifo })).await?;
             }
             Topic::Show { topic } => inspect::show(client, shared, topic).await?,
             Topic::Publish { topic, message } => {
@@ -101,20 +96,11 @@ impl Topic {
             Topic::TestFilters { topic, message } => {
                 inspect::test_filters(client, shared, topic, message).await?
             }
-            Topic::Peek {
-                topic,
-                viewer,
-                selector,
-            } => {
+            Topic::Peek { topic, viewer, selector } => {
                 let peek = selector.of(client.resolve("sns", topic).await?);
                 viewer.run(client, shared, peek).await?;
             }
-            Topic::Subscribe {
-                topic,
-                queue,
-                raw,
-                filter,
-            } => {
+            Topic::Subscribe { topic, queue, raw, filter } => {
                 // The two may be in different regions, so each has its own connection.
                 let sqs = &mut shared.target.client(env).await?;
                 let queue = sqs.resolve("sqs", queue).await?;

@@ -74,11 +74,7 @@ async fn print(
         if env.clock.now().0 + LEASE_MS / 2 > expiry_ms {
             expiry_ms = env.clock.now().0 + LEASE_MS;
             let tags = json!({ EXPIRY_TAG: expiry_ms.to_string(), SUBSCRIPTION_TAG: subscription });
-            drop(
-                client
-                    .ask("TagQueue", &json!({ "QueueUrl": url, "Tags": tags }))
-                    .await,
-            );
+            drop(client.ask("TagQueue", &json!({ "QueueUrl": url, "Tags": tags })).await);
         }
         let receive = json!({
             "QueueUrl": url,
@@ -98,15 +94,10 @@ async fn print(
 }
 
 async fn remove_abandoned(env: &Env, client: &mut Connection) -> anyhow::Result<()> {
-    let listed = client
-        .ask("ListQueues", &json!({ "QueueNamePrefix": PREFIX }))
-        .await?;
+    let listed = client.ask("ListQueues", &json!({ "QueueNamePrefix": PREFIX })).await?;
     for url in items(&listed["QueueUrls"]) {
         let tags = &client.ask("ListQueueTags", &json!({ "QueueUrl": url })).await?["Tags"];
-        if text(&tags[EXPIRY_TAG])
-            .parse()
-            .is_ok_and(|ms: u64| ms < env.clock.now().0)
-        {
+        if text(&tags[EXPIRY_TAG]).parse().is_ok_and(|ms: u64| ms < env.clock.now().0) {
             // Someone else may have written the tag, so the subscription must be this queue's.
             let input = json!({ "SubscriptionArn": tags[SUBSCRIPTION_TAG] });
             let found = client.invoke(SNS, "GetSubscriptionAttributes", &input).await;
@@ -114,12 +105,7 @@ async fn remove_abandoned(env: &Env, client: &mut Connection) -> anyhow::Result<
                 let name = text(&pair["value"]).rsplit(':').next();
                 pair["key"] == "Endpoint" && name == text(url).rsplit('/').next()
             });
-            remove(
-                client,
-                text(url),
-                tags[SUBSCRIPTION_TAG].as_str().filter(|_| is_own),
-            )
-            .await?;
+            remove(client, text(url), tags[SUBSCRIPTION_TAG].as_str().filter(|_| is_own)).await?;
         }
     }
     Ok(())
@@ -131,10 +117,7 @@ async fn remove(
     subscription: Option<&str>,
 ) -> anyhow::Result<()> {
     let unsubscribed = match subscription {
-        Some(arn) => client
-            .notify("Unsubscribe", &[("SubscriptionArn", arn)])
-            .await
-            .map(drop),
+        Some(arn) => client.notify("Unsubscribe", &[("SubscriptionArn", arn)]).await.map(drop),
         None => Ok(()),
     };
     client.ask("DeleteQueue", &json!({ "QueueUrl": url })).await?;

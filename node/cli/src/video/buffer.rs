@@ -70,11 +70,7 @@ fn a_full_buffer_drops_and_counts_fragments_until_one_is_released() {
     let (buffer, mut receiver) = Buffer::new(&read);
     let offer = || {
         let (segment, bytes) = (Segment::default(), vec![0; BYTES_MAX / 2].into());
-        buffer.offer(Fragment {
-            segment,
-            timecode: 0,
-            bytes,
-        })
+        buffer.offer(Fragment { segment, timecode: 0, bytes })
     };
     assert!(offer());
     let unpersisted = receiver.try_recv();

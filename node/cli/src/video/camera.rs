@@ -49,10 +49,7 @@ impl Camera {
         let decode = |text| percent_decode_str(text).decode_utf8_lossy().into_owned();
         let (username, password) = match login.split_once(':') {
             Some((user, password)) => (decode(user), decode(password)),
-            None => (
-                decode(login),
-                std::env::var("MILLRACE_CAMERA_PASSWORD").unwrap_or_default(),
-            ),
+            None => (decode(login), std::env::var("MILLRACE_CAMERA_PASSWORD").unwrap_or_default()),
         };
         Ok(Camera {
             url: format!("rtsp://{address}"),
@@ -76,9 +73,7 @@ impl Camera {
         };
         loop {
             let mut cutter = Cutter::default();
-            let ended = stop
-                .run_until_cancelled(self.record(env, &mut cutter, &mut keep))
-                .await;
+            let ended = stop.run_until_cancelled(self.record(env, &mut cutter, &mut keep)).await;
             keep(cutter.cut());
             let Some(Err(error)) = ended else { return Ok(()) };
             has_worked |= cutter.origin.is_some();
@@ -102,9 +97,7 @@ impl Camera {
             eprintln!("recording without audio: the camera's audio is not AAC");
         }
         for stream in [video].into_iter().chain(audio) {
-            session
-                .setup(stream, SetupOptions::default().frame_format(FrameFormat::MP4))
-                .await?;
+            session.setup(stream, SetupOptions::default().frame_format(FrameFormat::MP4)).await?;
         }
         let options = PlayOptions::default().initial_timestamp(InitialTimestampPolicy::Permissive);
         Ok(session.play(options).await?.demuxed()?)
@@ -122,9 +115,7 @@ impl Camera {
         cutter.audio = session.streams().iter().find(is_played_audio).and_then(track);
         let mut deadline = Instant::now() + TIMEOUT;
         loop {
-            let item = timeout_at(deadline, session.next())
-                .await
-                .context("it sends no video")?;
+            let item = timeout_at(deadline, session.next()).await.context("it sends no video")?;
             let (track, time, is_key, data) = match item.context("it closed the connection")?? {
                 CodecItem::VideoFrame(it) => {
                     deadline = Instant::now() + TIMEOUT;
@@ -132,12 +123,7 @@ impl Camera {
                         keep(cutter.cut());
                         cutter.video = track(&session.streams()[it.stream_id()]);
                     }
-                    (
-                        VIDEO_TRACK,
-                        it.timestamp(),
-                        it.is_random_access_point(),
-                        it.into_data(),
-                    )
+                    (VIDEO_TRACK, it.timestamp(), it.is_random_access_point(), it.into_data())
                 }
                 CodecItem::AudioFrame(it) => {
                     (AUDIO_TRACK, it.timestamp(), true, it.data().to_vec())
@@ -145,15 +131,7 @@ impl Camera {
                 _ => continue,
             };
             let time_ms = (time.elapsed_secs() * 1e3).round() as i64;
-            keep(cutter.push(
-                Frame {
-                    track,
-                    time_ms,
-                    is_key,
-                    data,
-                },
-                env.clock.now().0,
-            )?);
+            keep(cutter.push(Frame { track, time_ms, is_key, data }, env.clock.now().0)?);
         }
     }
 }
@@ -196,15 +174,8 @@ impl Cutter {
             "its timestamps jumped{}",
             if is_video { "" } else { "; try --no-audio" }
         );
-        ensure!(
-            self.bytes + frame.data.len() < 2 * BYTES_MAX,
-            "its frames are too large"
-        );
-        let limit = if frame.is_key {
-            DURATION_MS_MIN
-        } else {
-            DURATION_MS_MAX
-        };
+        ensure!(self.bytes + frame.data.len() < 2 * BYTES_MAX, "its frames are too large");
+        let limit = if frame.is_key { DURATION_MS_MIN } else { DURATION_MS_MAX };
         let is_due = is_video && (offset >= limit || self.bytes >= BYTES_MAX);
         let ended = if is_due { self.cut() } else { None };
         self.bytes += size_of::<Frame>() + frame.data.len();
@@ -224,9 +195,7 @@ impl Cutter {
         }));
         // PutMedia rejects a long fragment that lacks one of its header's tracks.
         let is_silent = blocks.iter().all(|block| block.track == VIDEO_TRACK)
-            && blocks
-                .iter()
-                .any(|block| i64::from(block.offset) >= DURATION_MS_MIN);
+            && blocks.iter().any(|block| i64::from(block.offset) >= DURATION_MS_MIN);
         let mut tracks = vec![self.video.clone()?];
         tracks.extend(self.audio.clone().filter(|_| !is_silent));
         let (header, timecode) = (write::header(&tracks).into(), timecode as u64);
@@ -255,21 +224,11 @@ fn track(stream: &Stream) -> Option<Track> {
         }
         ParametersRef::Audio(audio) => {
             let (sample_rate, channels) = (audio.clock_rate(), audio.channels().get());
-            (
-                audio.extra_data(),
-                TrackKind::Audio {
-                    sample_rate,
-                    channels,
-                },
-            )
+            (audio.extra_data(), TrackKind::Audio { sample_rate, channels })
         }
         ParametersRef::Message(_) => return None,
     };
-    Some(Track {
-        codec_id: codec_id(stream)?,
-        codec_private: private.to_vec(),
-        kind,
-    })
+    Some(Track { codec_id: codec_id(stream)?, codec_private: private.to_vec(), kind })
 }
 
 /// Leaves out URLs and dumps of messages, because some cameras take the password in the path.
@@ -284,34 +243,16 @@ fn explain(error: &anyhow::Error) -> String {
 
 #[test]
 fn rare_key_frames_missing_audio_and_a_jump() {
-    let kind = TrackKind::Video {
-        width: 16,
-        height: 16,
-    };
-    let track = Track {
-        codec_id: "any",
-        codec_private: Vec::new(),
-        kind,
-    };
+    let kind = TrackKind::Video { width: 16, height: 16 };
+    let track = Track { codec_id: "any", codec_private: Vec::new(), kind };
     let mut cutter = Cutter::default();
     (cutter.video, cutter.audio) = (Some(track.clone()), Some(track.clone()));
     let mut push = |second: i64| {
         let (time_ms, is_key) = (second * 1000, [2, 4, 17].contains(&second));
-        cutter.push(
-            Frame {
-                track: VIDEO_TRACK,
-                time_ms,
-                is_key,
-                data: vec![0],
-            },
-            0,
-        )
+        cutter.push(Frame { track: VIDEO_TRACK, time_ms, is_key, data: vec![0] }, 0)
     };
     let fragments = Vec::from_iter((0..20).filter_map(|second| push(second).unwrap()));
-    assert_eq!(
-        Vec::from_iter(fragments.iter().map(|it| it.timecode)),
-        [0, 2_000, 12_000]
-    );
+    assert_eq!(Vec::from_iter(fragments.iter().map(|it| it.timecode)), [0, 2_000, 12_000]);
     assert_eq!(fragments[0].segment.header, write::header(&[track]));
     assert!(push(60).is_err() && push(3).is_err());
 }

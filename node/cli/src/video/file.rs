@@ -37,15 +37,9 @@ impl Input {
             _ => (File::open(path), path),
         };
         let mut file = file.with_context(|| format!("cannot open {path}"))?;
-        ensure!(
-            !file.is_terminal(),
-            Exit::Usage.because("expected a pipe, not a terminal")
-        );
+        ensure!(!file.is_terminal(), Exit::Usage.because("expected a pipe, not a terminal"));
         let mut magic = Vec::new();
-        (&file)
-            .take(4)
-            .read_to_end(&mut magic)
-            .context("cannot read the input")?;
+        (&file).take(4).read_to_end(&mut magic).context("cannot read the input")?;
         ensure!(!magic.is_empty(), "the input is empty");
         ensure!(
             magic == ebml::EBML.to_be_bytes(),
@@ -60,9 +54,7 @@ impl Input {
         std::thread::spawn(move || {
             let (mut next, mut chunk) = (Ok(Bytes::from(magic)), vec![0; CHUNK_BYTES]);
             while !next.as_ref().is_ok_and(Bytes::is_empty) && sender.blocking_send(next).is_ok() {
-                next = file
-                    .read(&mut chunk)
-                    .map(|count| Bytes::copy_from_slice(&chunk[..count]));
+                next = file.read(&mut chunk).map(|count| Bytes::copy_from_slice(&chunk[..count]));
             }
         });
         Ok(Input { chunks, is_pipe })
@@ -102,10 +94,7 @@ impl Input {
             while let Some(event) = splitter.next(&mut chunk).context("invalid input")? {
                 match event {
                     Event::Header(header) => segment.header = header,
-                    Event::Begin {
-                        timecode: new,
-                        time_ms,
-                    } => {
+                    Event::Begin { timecode: new, time_ms } => {
                         timecode = new;
                         if let Some(first_ms) = first_ms.take() {
                             segment.start_ms = first_ms.saturating_sub(time_ms);
@@ -120,13 +109,7 @@ impl Input {
                         let parts = [write::element(ebml::CLUSTER, body), trailer.split_off(0)];
                         let (segment, bytes) = (segment.clone(), parts.concat().into());
                         cluster.clear();
-                        buffer
-                            .push(Fragment {
-                                segment,
-                                timecode,
-                                bytes,
-                            })
-                            .await;
+                        buffer.push(Fragment { segment, timecode, bytes }).await;
                     }
                 }
             }

@@ -102,22 +102,13 @@ impl Video {
         match self {
             Video::List => list(&mut client.await?, shared).await,
             Video::Show { stream } => VIDEO_STREAM.show(&mut client.await?, shared, &stream).await,
-            Video::Create {
-                create,
-                retention_hours,
-            } => {
+            Video::Create { create, retention_hours } => {
                 let defaults = json!({ "DataRetentionInHours": retention_hours });
-                VIDEO_STREAM
-                    .create(&mut client.await?, shared, &create, defaults)
-                    .await
+                VIDEO_STREAM.create(&mut client.await?, shared, &create, defaults).await
             }
             Video::Delete(delete) => VIDEO_STREAM.delete(&mut client.await?, shared, &delete).await,
             Video::Put(put) => put.run(env, shared).await,
-            Video::Clip {
-                stream,
-                file,
-                mut range,
-            } => {
+            Video::Clip { stream, file, mut range } => {
                 // The limit of 24 hours must not reject `--since 1d`.
                 let latest = range.since.map(|since| since + 86_400_000);
                 range.until = range.until.or(latest.min(Some(env.clock.now().0)));
@@ -126,12 +117,7 @@ impl Video {
                 shared.print(&json!({ "Bytes": bytes }), [line]);
                 Ok(())
             }
-            Video::Url {
-                stream,
-                range,
-                dash,
-                expires_minutes,
-            } => {
+            Video::Url { stream, range, dash, expires_minutes } => {
                 let format = if dash { "DASH" } else { "HLS" };
                 let mut input = json!({ "StreamName": stream, "Expires": expires_minutes * 60 });
                 input["PlaybackMode"] = range.playback_mode().into();
@@ -141,10 +127,7 @@ impl Video {
                     input["DiscontinuityMode"] = "ON_DISCONTINUITY".into();
                 }
                 let member = format!("{format}StreamingSessionURL");
-                let output = client
-                    .await?
-                    .invoke(VIDEO, &format!("Get{member}"), &input)
-                    .await?;
+                let output = client.await?.invoke(VIDEO, &format!("Get{member}"), &input).await?;
                 shared.print(&output, [text(&output[member]).to_owned()]);
                 Ok(())
             }
@@ -174,18 +157,12 @@ impl Range {
 }
 
 async fn list(client: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
-    let all = client
-        .list(VIDEO, "ListStreams", "StreamInfoList", ["NextToken"; 2])
-        .await?;
+    let all = client.list(VIDEO, "ListStreams", "StreamInfoList", ["NextToken"; 2]).await?;
     let rows = all.iter().map(|stream| {
         [
             text(&stream["StreamName"]).to_owned(),
             format!("{} h", stream["DataRetentionInHours"]),
-            print::cell(
-                stream["CreationTime"]
-                    .as_f64()
-                    .map(|it| print::time((it * 1e3) as u64)),
-            ),
+            print::cell(stream["CreationTime"].as_f64().map(|it| print::time((it * 1e3) as u64))),
         ]
     });
     shared.print(&json!(all), print::table(["NAME", "RETENTION", "CREATED"], rows));
@@ -215,10 +192,7 @@ async fn clip(
     let mut input = json!({ "StreamName": stream, "FragmentSelector": range.selector() });
     input["MaxResults"] = json!(CLIP_FRAGMENTS_MAX + 1);
     // A caller who may not list fragments only misses the warning.
-    let listed = client
-        .invoke(VIDEO, "ListFragments", &input)
-        .await
-        .unwrap_or_default();
+    let listed = client.invoke(VIDEO, "ListFragments", &input).await.unwrap_or_default();
     let sizes = || items(&listed["Fragments"]).filter_map(|it| it["FragmentSizeInBytes"].as_u64());
     if sizes().count() > CLIP_FRAGMENTS_MAX || sizes().sum::<u64>() > CLIP_BYTES_MAX {
         eprintln!("the clip ends early: it holds at most {CLIP_FRAGMENTS_MAX} fragments or 100 MB");

@@ -72,11 +72,7 @@ impl Put {
             env,
             stream: &self.stream,
             targets,
-            final_event: if retention_hours == 0 {
-                "RECEIVED"
-            } else {
-                "PERSISTED"
-            },
+            final_event: if retention_hours == 0 { "RECEIVED" } else { "PERSISTED" },
             wait_max: self.retry_seconds.map_or(wait_max, Duration::from_secs),
             input,
             window: VecDeque::new(),
@@ -103,9 +99,7 @@ impl Put {
         let noun = if fragments == 1 { "fragment" } else { "fragments" };
         let result = json!({ "Fragments": fragments, "Bytes": upload.bytes });
         shared.print(&result, [format!("{fragments} {noun} {verb} ({size})")]);
-        let error = outcome
-            .err()
-            .or((lost > 0).then(|| anyhow!("{lost} fragments were dropped")));
+        let error = outcome.err().or((lost > 0).then(|| anyhow!("{lost} fragments were dropped")));
         let partial = Exit::Partial.because("some video was not persisted");
         error.map_or(Ok(()), |error| Err(error.context(partial)))
     }
@@ -113,16 +107,10 @@ impl Put {
     /// The source, and its default for `--retry-seconds`.
     fn source(&self) -> anyhow::Result<(Source, Duration)> {
         // An error about the name would show the camera's password.
-        ensure!(
-            !self.stream.contains('/'),
-            usage("the stream's name must come first")
-        );
+        ensure!(!self.stream.contains('/'), usage("the stream's name must come first"));
         if self.source.contains(":/") {
             ensure!(self.start.is_none(), usage("--start is only for files and pipes"));
-            return Ok((
-                Source::Camera(Camera::new(&self.source, !self.no_audio)?),
-                Duration::MAX,
-            ));
+            return Ok((Source::Camera(Camera::new(&self.source, !self.no_audio)?), Duration::MAX));
         }
         ensure!(!self.no_audio, usage("--no-audio is only for cameras"));
         Ok((Source::File(Input::open(&self.source, &self.stream)?), PATIENCE))

@@ -36,12 +36,7 @@ struct Process {
 
 impl Instance {
     pub(super) fn new() -> Instance {
-        Instance {
-            process: None,
-            since: Instant::now(),
-            pause: Duration::ZERO,
-            failed_starts: 0,
-        }
+        Instance { process: None, since: Instant::now(), pause: Duration::ZERO, failed_starts: 0 }
     }
 
     pub(super) fn is_ready(&self) -> bool {
@@ -67,11 +62,7 @@ impl Instance {
                 Err(error) => format!("cannot start a worker: {error}"),
             },
         };
-        self.failed_starts = if self.is_ready() {
-            0
-        } else {
-            self.failed_starts + 1
-        };
+        self.failed_starts = if self.is_ready() { 0 } else { self.failed_starts + 1 };
         let was_stable = self.since.elapsed() >= STABLE_AFTER;
         self.pause = RESTARTS.next(if was_stable { Duration::ZERO } else { self.pause });
         (self.process, self.since) = (None, Instant::now());

@@ -115,10 +115,7 @@ impl Supervisor<'_> {
     }
 
     fn takes_workers(&self) -> bool {
-        let is_withdrawn = self
-            .withdrawn
-            .get()
-            .is_some_and(|since| since.elapsed() < WITHDRAWAL);
+        let is_withdrawn = self.withdrawn.get().is_some_and(|since| since.elapsed() < WITHDRAWAL);
         !is_withdrawn && !self.stop.is_cancelled()
     }
 
@@ -164,17 +161,12 @@ impl Supervisor<'_> {
                 None => self.flags.target.connect(self.env).await?,
             };
             let operation = "RecordWorkerHeartbeat";
-            let output = connection
-                .query("autoscaling", "2011-01-01", operation, &members)
-                .await?;
+            let output = connection.query("autoscaling", "2011-01-01", operation, &members).await?;
             anyhow::Ok((connection, output))
         };
         let (connection, output) =
             timeout(HEARTBEAT_TIMEOUT, call).await.context("no response")??;
-        let status = match output["GroupExists"]
-            .as_bool()
-            .context("the response is malformed")?
-        {
+        let status = match output["GroupExists"].as_bool().context("the response is malformed")? {
             true => "joined the group",
             false => "waiting for the group to be created",
         };
@@ -184,11 +176,7 @@ impl Supervisor<'_> {
     }
 
     fn report(&self) -> Vec<(String, String)> {
-        let capacity = if self.takes_workers() {
-            self.flags.max_workers
-        } else {
-            0
-        };
+        let capacity = if self.takes_workers() { self.flags.max_workers } else { 0 };
         let mut members = vec![
             ("AutoScalingGroupName".to_owned(), self.flags.group.clone()),
             ("SupervisorId".to_owned(), self.id.clone()),
@@ -196,10 +184,8 @@ impl Supervisor<'_> {
         ];
         for (number, (id, instance)) in (1..).zip(self.instances.borrow().iter()) {
             members.push((format!("Workers.member.{number}.InstanceId"), id.clone()));
-            members.push((
-                format!("Workers.member.{number}.Ready"),
-                instance.is_ready().to_string(),
-            ));
+            members
+                .push((format!("Workers.member.{number}.Ready"), instance.is_ready().to_string()));
         }
         members
     }

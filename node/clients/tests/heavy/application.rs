@@ -73,15 +73,7 @@ impl Application {
         let mut command = compiled::kinesis("Consumer");
         command.envs(self.keys.clone());
         compiled::trust_in_java(&mut command, &self.trusted);
-        command.args([
-            &self.endpoint,
-            STREAM,
-            self.name,
-            self.mode,
-            RECORDS,
-            SECONDS,
-            &name,
-        ]);
+        command.args([&self.endpoint, STREAM, self.name, self.mode, RECORDS, SECONDS, &name]);
         self.workers.push(Program::start(command, &self.directory, &name));
     }
 
@@ -122,9 +114,7 @@ impl Application {
 
     /// Returns once the workers have begun to read these shards.
     pub(super) fn until_reading(&mut self, shards: &BTreeSet<String>) {
-        self.until("leases of shards", |history| {
-            shards.is_subset(&history.begun).then_some(())
-        });
+        self.until("leases of shards", |history| shards.is_subset(&history.begun).then_some(()));
     }
 
     /// Kills a worker that reads shards, and starts another one.
@@ -140,11 +130,7 @@ impl Application {
         self.workers[worker].kill();
         let at = Instant::now();
         self.start_worker();
-        Death {
-            worker,
-            orphans,
-            at,
-        }
+        Death { worker, orphans, at }
     }
 
     /// Returns once others read all shards of a dead worker, and prints how long that took.
@@ -155,10 +141,7 @@ impl Application {
             death.orphans.is_subset(&held.collect()).then_some(())
         });
         let (shards, after) = (death.orphans.len(), death.at.elapsed());
-        println!(
-            "{}: {shards} shards of a dead worker are read after {after:.1?}",
-            self.name
-        );
+        println!("{}: {shards} shards of a dead worker are read after {after:.1?}", self.name);
     }
 
     /// Returns once the last record of each key was read.
@@ -166,16 +149,9 @@ impl Application {
     /// # Panics
     /// If anything happened that should not.
     pub(super) fn finish(mut self, last: &BTreeMap<String, u64>) {
-        self.until("the last records", |history| {
-            (history.last == *last).then_some(())
-        });
+        self.until("the last records", |history| (history.last == *last).then_some(()));
         let violations = rules::violations(&self.history.events);
         let some = &violations[..violations.len().min(SHOWN)];
-        assert!(
-            some.is_empty(),
-            "{}: {} violations: {some:#?}",
-            self.name,
-            violations.len()
-        );
+        assert!(some.is_empty(), "{}: {} violations: {some:#?}", self.name, violations.len());
     }
 }

@@ -8,8 +8,6 @@ use harness::Load;
 fn clicks_are_counted_into_parquet_through_a_crash_and_an_update() {
     Load::Heavy.reserve();
     let mut example = Command::new("../deploy/examples/click_windows/run");
-    example
-        .arg("--binary")
-        .arg(harness::millrace_command().get_program());
+    example.arg("--binary").arg(harness::millrace_command().get_program());
     assert!(example.status().unwrap().success());
 }

@@ -8,9 +8,7 @@ use harness::Load;
 fn uploads_become_thumbnails_through_a_restart() {
     Load::Busy.reserve();
     let mut example = Command::new("../deploy/examples/video_pipeline/run");
-    example
-        .arg("--binary")
-        .arg(harness::millrace_command().get_program());
+    example.arg("--binary").arg(harness::millrace_command().get_program());
     assert!(example.status().unwrap().success());
 }
 

@@ -37,30 +37,19 @@ impl Event {
         let words: Vec<&str> = line.split(' ').collect();
         let (&[at_ms, what, shard], details) = words.split_first_chunk()?;
         let what = match (what, details) {
-            ("lease", ["TRIM_HORIZON"]) => What::Lease {
-                after: String::new(),
-            },
-            ("lease", [after]) => What::Lease {
-                after: (*after).to_owned(),
-            },
+            ("lease", ["TRIM_HORIZON"]) => What::Lease { after: String::new() },
+            ("lease", [after]) => What::Lease { after: (*after).to_owned() },
             ("record", [place, key, number]) => What::Record {
                 place: (*place).to_owned(),
                 key: (*key).to_owned(),
                 number: number.parse().ok()?,
             },
-            ("checkpoint", [place]) => What::Checkpoint {
-                place: (*place).to_owned(),
-            },
+            ("checkpoint", [place]) => What::Checkpoint { place: (*place).to_owned() },
             ("lost", []) => What::Lost,
             ("ended", []) => What::Ended,
             _ => return None,
         };
-        Some(Self {
-            at_ms: at_ms.parse().ok()?,
-            worker,
-            shard: shard.to_owned(),
-            what,
-        })
+        Some(Self { at_ms: at_ms.parse().ok()?, worker, shard: shard.to_owned(), what })
     }
 }
 

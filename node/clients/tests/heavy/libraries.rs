@@ -19,9 +19,7 @@ fn the_client_library_reads_what_the_producer_library_writes() {
     let authority = Authority::new(&directory.path().join("made"), "orders");
     let certificate = authority.api("127.0.0.1");
     let cluster = Cluster::start_enforcing(3, &["--api-tls-dir", certificate.to_str().unwrap()]);
-    let [first, second, _] = cluster.addresses()[..] else {
-        unreachable!("three nodes")
-    };
+    let [first, second, _] = cluster.addresses()[..] else { unreachable!("three nodes") };
     create_stream(first, 2);
 
     let mut producer = compiled::kinesis("Producer");

@@ -21,10 +21,7 @@ pub(super) struct Producer {
 
 impl Producer {
     pub(super) fn start(command: Command, directory: &Path) -> Self {
-        Self {
-            program: Program::start(command, directory, "producer"),
-            last: BTreeMap::new(),
-        }
+        Self { program: Program::start(command, directory, "producer"), last: BTreeMap::new() }
     }
 
     /// Reads what it has printed. Says how many records that are.

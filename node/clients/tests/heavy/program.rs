@@ -68,11 +68,7 @@ impl Drop for Program {
         if std::thread::panicking() {
             let errors = std::fs::read(&self.errors).unwrap_or_default();
             let end = &errors[errors.len().saturating_sub(SHOWN)..];
-            eprintln!(
-                "--- {} ---\n{}",
-                self.errors.display(),
-                String::from_utf8_lossy(end)
-            );
+            eprintln!("--- {} ---\n{}", self.errors.display(), String::from_utf8_lossy(end));
         }
     }
 }

@@ -42,10 +42,7 @@ impl<'a> Check<'a> {
         let shard = event.shard.as_str();
         match &event.what {
             What::Lease { after } => {
-                let lease = Lease {
-                    after,
-                    ..Lease::default()
-                };
+                let lease = Lease { after, ..Lease::default() };
                 self.leases.insert((event.worker, shard), lease);
                 let checkpoint = self.checkpoints.get(shard).copied().unwrap_or_default();
                 (after.as_str() < checkpoint).then_some("a lease begins before the last checkpoint")
@@ -84,26 +81,13 @@ fn each_rule_can_be_broken() {
         let rules = violations.iter().filter_map(|text| text.split_once(':'));
         rules.map(|(rule, _)| rule.to_owned()).collect::<Vec<_>>()
     };
-    let good = [
-        "1 lease s TRIM_HORIZON",
-        "2 record s 11 k 0",
-        "3 record s 12 k 1",
-        "4 checkpoint s 11",
-    ];
+    let good =
+        ["1 lease s TRIM_HORIZON", "2 record s 11 k 0", "3 record s 12 k 1", "4 checkpoint s 11"];
     let then = |lines: &[&str]| broken(&[&good, lines].concat());
     assert_eq!(then(&["5 lease s 11", "6 record s 12 k 1"]), [""; 0]);
-    assert_eq!(
-        then(&["5 lease s 10"]),
-        ["a lease begins before the last checkpoint"]
-    );
+    assert_eq!(then(&["5 lease s 10"]), ["a lease begins before the last checkpoint"]);
     assert_eq!(then(&["5 record t 13 k 2"]), ["a record comes without a lease"]);
-    assert_eq!(
-        then(&["5 record s 14 k 3"]),
-        ["a record is missing before this one"]
-    );
+    assert_eq!(then(&["5 record s 14 k 3"]), ["a record is missing before this one"]);
     assert_eq!(then(&["5 record s 13 k 0"]), ["a record comes after a later one"]);
-    assert_eq!(
-        then(&["5 lease s 11", "6 record s 11 k 0"]),
-        ["a record has a checkpoint"]
-    );
+    assert_eq!(then(&["5 lease s 11", "6 record s 11 k 0"]), ["a record has a checkpoint"]);
 }

@@ -53,8 +53,6 @@ impl Stage {
         let latest = json!({"StreamName": STREAM, "ShardFilter": {"Type": "AT_LATEST"}});
         let listed = call(self.node(), "ListShards", &latest);
         let shards = listed["Shards"].as_array().unwrap().iter();
-        shards
-            .map(|shard| shard["ShardId"].as_str().unwrap().to_owned())
-            .collect()
+        shards.map(|shard| shard["ShardId"].as_str().unwrap().to_owned()).collect()
     }
 }

@@ -26,9 +26,7 @@ async fn consumers_go_on_while_shards_change_and_workers_die() {
         .map(|(name, mode)| Application::start(&stage, name, mode));
     applications.iter_mut().for_each(|all| all.add_worker(node));
     let parents = stage.open_shards();
-    applications
-        .iter_mut()
-        .for_each(|all| all.until_reading(&parents));
+    applications.iter_mut().for_each(|all| all.until_reading(&parents));
 
     reshard(node);
     stage.cluster.kill(VICTIM);

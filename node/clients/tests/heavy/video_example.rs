@@ -8,8 +8,6 @@ use harness::Load;
 fn each_fragment_gets_its_picture_while_nodes_are_killed() {
     Load::Heavy.reserve();
     let mut example = Command::new("../deploy/examples/camera_pictures/run");
-    example
-        .arg("--binary")
-        .arg(harness::millrace_command().get_program());
+    example.arg("--binary").arg(harness::millrace_command().get_program());
     assert!(example.status().unwrap().success());
 }

@@ -76,12 +76,7 @@ pub(crate) fn trust_in_java(client: &mut Command, authority: &Path) {
 pub(super) fn java_libraries(name: &str, project: &Path) -> PathBuf {
     let directory = once(name, &text(project), "lib", |directory| {
         let mut maven = Command::new("mvn");
-        maven.args([
-            "--batch-mode",
-            "--quiet",
-            "dependency:copy-dependencies",
-            "--file",
-        ]);
+        maven.args(["--batch-mode", "--quiet", "dependency:copy-dependencies", "--file"]);
         maven.arg(project);
         run(maven.arg(format!("-DoutputDirectory={}", directory.join("lib").display())));
     });
@@ -93,8 +88,7 @@ pub(crate) fn go(name: &str, source: &str) -> PathBuf {
     let wanted = [source, "go.mod", "go.sum"].map(|file| text(&Path::new(GO).join(file)));
     let directory = once(name, &wanted.concat(), "program", |directory| {
         let mut go = Command::new(venv::programs().join("go"));
-        go.args(["build", "-mod=readonly", "-o"])
-            .arg(directory.join("program"));
+        go.args(["build", "-mod=readonly", "-o"]).arg(directory.join("program"));
         run(go.arg(source).current_dir(GO));
     });
     directory.join("program")

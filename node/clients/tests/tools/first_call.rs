@@ -17,9 +17,7 @@ pub(crate) fn programs() -> Vec<(Command, &'static str)> {
     let mut javascript = npm::node_with_modules();
     javascript.arg(at("first.js"));
     let mut java = Command::new("java");
-    java.arg("-cp")
-        .arg(java_libraries("java", &at("pom.xml")).join("*"))
-        .arg(at("First.java"));
+    java.arg("-cp").arg(java_libraries("java", &at("pom.xml")).join("*")).arg(at("First.java"));
     vec![
         (python, "from Python"),
         (javascript, "from JavaScript"),

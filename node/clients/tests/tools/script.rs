@@ -42,10 +42,8 @@ pub(crate) fn run_script(mut script: Command, cluster: &Cluster) -> Result<(), S
     let began = Instant::now();
     let out = script.args(cluster.endpoints()).output();
     let out = out.map_err(|e| format!("{script:?}: {e}"))?;
-    let (stdout, stderr) = (
-        String::from_utf8_lossy(&out.stdout),
-        String::from_utf8_lossy(&out.stderr),
-    );
+    let (stdout, stderr) =
+        (String::from_utf8_lossy(&out.stdout), String::from_utf8_lossy(&out.stderr));
     println!("{stdout}({:.1} s)", began.elapsed().as_secs_f32());
     if out.status.success() {
         return Ok(());

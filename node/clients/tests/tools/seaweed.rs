@@ -44,21 +44,12 @@ impl Seaweed {
 
     /// The flags that make a node use this store.
     pub(crate) fn flags(&self) -> [&str; 4] {
-        [
-            "--s3-endpoint",
-            &self.endpoint,
-            "--s3-credentials-file",
-            &self.credentials_file,
-        ]
+        ["--s3-endpoint", &self.endpoint, "--s3-credentials-file", &self.credentials_file]
     }
 
     /// The variables with which a script reaches the store directly.
     pub(crate) fn variables(&self) -> [(&str, &str); 3] {
-        [
-            ("STORE_URL", &self.endpoint),
-            ("STORE_KEY_ID", KEY_ID),
-            ("STORE_SECRET", SECRET),
-        ]
+        [("STORE_URL", &self.endpoint), ("STORE_KEY_ID", KEY_ID), ("STORE_SECRET", SECRET)]
     }
 
     /// Kills it with SIGKILL, if it runs.
@@ -75,22 +66,16 @@ impl Seaweed {
         let log = self.directory.path().join("log");
         let output = File::create(&log).unwrap();
         let mut weed = Command::new(conda_program("seaweedfs", "4.18", "weed"));
-        weed.args([
-            "-logtostderr",
-            "server",
-            "-dir=.",
-            "-ip=127.0.0.1",
-            "-ip.bind=127.0.0.1",
-        ])
-        .args(["-master.telemetry=false", "-master.volumeSizeLimitMB=256"])
-        .args(["-master.electionTimeout=500ms", "-master.heartbeatInterval=50ms"])
-        .args(["-volume.max=1000", "-volume.minFreeSpace=100MiB"])
-        .args(["-s3", "-s3.port.iceberg=0"])
-        .args(["-s3.localSocket=s3.sock", "-filer.localSocket=filer.sock"])
-        .envs([("AWS_ACCESS_KEY_ID", KEY_ID), ("AWS_SECRET_ACCESS_KEY", SECRET)])
-        .current_dir(self.directory.path())
-        .stdout(output.try_clone().unwrap())
-        .stderr(output);
+        weed.args(["-logtostderr", "server", "-dir=.", "-ip=127.0.0.1", "-ip.bind=127.0.0.1"])
+            .args(["-master.telemetry=false", "-master.volumeSizeLimitMB=256"])
+            .args(["-master.electionTimeout=500ms", "-master.heartbeatInterval=50ms"])
+            .args(["-volume.max=1000", "-volume.minFreeSpace=100MiB"])
+            .args(["-s3", "-s3.port.iceberg=0"])
+            .args(["-s3.localSocket=s3.sock", "-filer.localSocket=filer.sock"])
+            .envs([("AWS_ACCESS_KEY_ID", KEY_ID), ("AWS_SECRET_ACCESS_KEY", SECRET)])
+            .current_dir(self.directory.path())
+            .stdout(output.try_clone().unwrap())
+            .stderr(output);
         for (index, server) in (0..).zip(SERVERS) {
             let port = self.ports.address(2 * index).port();
             weed.arg(format!("-{server}.port={port}"));
@@ -98,11 +83,7 @@ impl Seaweed {
         }
         self.child = Some(weed.spawn().unwrap());
         // For 15 seconds it creates volumes only for its first collection. Each bucket is one.
-        let probes = [
-            (0, "/status"),
-            (2, "/dir/assign"),
-            (2, "/dir/assign?collection=second"),
-        ];
+        let probes = [(0, "/status"), (2, "/dir/assign"), (2, "/dir/assign?collection=second")];
         let ready = || probes.iter().try_for_each(|(nth, path)| self.get(*nth, path));
         if let Err(reason) = poll::until(Duration::from_secs(120), "SeaweedFS", ready) {
             panic!("{reason}:\n{}", fs::read_to_string(log).unwrap_or_default());

@@ -31,10 +31,7 @@ impl Audited {
         let input = serde_json::to_string(request.get_ref()).unwrap_or_default();
         let reply = call(request).await;
         self.0.journal.record(Kind::Admin, |event| {
-            let event = event
-                .of(action, subject)
-                .with("caller", caller)
-                .with("request", input);
+            let event = event.of(action, subject).with("caller", caller).with("request", input);
             event.with("outcome", reply.as_ref().map_or_else(Status::message, |_| "ok"))
         });
         reply
@@ -64,20 +61,17 @@ impl Admin for Audited {
 
     async fn drain(&self, request: Request<pb::DrainRequest>) -> Reply<pb::Done> {
         let subject = format!("node {}", request.get_ref().node);
-        self.record("Drain", subject, request, |request| self.0.drain(request))
-            .await
+        self.record("Drain", subject, request, |request| self.0.drain(request)).await
     }
 
     async fn remove(&self, request: Request<pb::RemoveRequest>) -> Reply<pb::Done> {
         let subject = format!("node {}", request.get_ref().node);
-        self.record("Remove", subject, request, |request| self.0.remove(request))
-            .await
+        self.record("Remove", subject, request, |request| self.0.remove(request)).await
     }
 
     async fn transfer(&self, request: Request<pb::TransferRequest>) -> Reply<pb::Done> {
         let subject = self.group(request.get_ref().group);
-        self.record("Transfer", subject, request, |request| self.0.transfer(request))
-            .await
+        self.record("Transfer", subject, request, |request| self.0.transfer(request)).await
     }
 
     async fn retry(&self, request: Request<pb::RetryRequest>) -> Reply<pb::RetryReply> {
@@ -85,21 +79,17 @@ impl Admin for Audited {
             Some(group) => self.group(group),
             None => request.get_ref().queue.clone().unwrap_or_default(),
         };
-        self.record("Retry", subject, request, |request| self.0.retry(request))
-            .await
+        self.record("Retry", subject, request, |request| self.0.retry(request)).await
     }
 
     async fn upgrade(&self, request: Request<pb::UpgradeRequest>) -> Reply<pb::Done> {
         let subject = "cluster".to_owned();
-        self.record("Upgrade", subject, request, |request| self.0.upgrade(request))
-            .await
+        self.record("Upgrade", subject, request, |request| self.0.upgrade(request)).await
     }
 
     async fn unsafe_recover(&self, request: Request<pb::UnsafeRecoverRequest>) -> Reply<pb::Done> {
         let subject = self.group(request.get_ref().group);
-        self.record("UnsafeRecover", subject, request, |request| {
-            self.0.unsafe_recover(request)
-        })
-        .await
+        self.record("UnsafeRecover", subject, request, |request| self.0.unsafe_recover(request))
+            .await
     }
 }

@@ -41,11 +41,7 @@ impl Backups {
     /// Restored groups get `replicas` members.
     pub(crate) fn server(node: Service, replicas: u32) -> BackupServer<Backups> {
         let transfers = Mutex::default();
-        let service = Backups {
-            node,
-            replicas,
-            transfers,
-        };
+        let service = Backups { node, replicas, transfers };
         BackupServer::new(service).max_decoding_message_size(MESSAGE_BYTES_MAX)
     }
 
@@ -60,11 +56,7 @@ impl Backups {
     /// Catches up with the catalog, and returns a group's record.
     async fn current(&self, id: u64) -> Result<(InternalClient, Option<GroupRecord>), Status> {
         let internal = self.node.internal()?;
-        internal
-            .catalog
-            .catch_up(LEADER_TIMEOUT)
-            .await
-            .map_err(unavailable)?;
+        internal.catalog.catch_up(LEADER_TIMEOUT).await.map_err(unavailable)?;
         internal.catalog.read(|c| self.node.hold.update(c));
         let record = internal.catalog.read(|c| c.group(GroupId(id)).cloned());
         Ok((internal, record))
@@ -128,9 +120,7 @@ impl Backup for Backups {
             }),
             is_loading,
             is_restored,
-            tier: groups
-                .bucket()
-                .map(|bucket| bucket.location().unwrap_or_default()),
+            tier: groups.bucket().map(|bucket| bucket.location().unwrap_or_default()),
         }))
     }
 
@@ -164,10 +154,7 @@ impl Backup for Backups {
     }
 
     async fn advance(&self, request: Request<Call>) -> Reply<Encoded> {
-        let command = Restore {
-            replicas: self.replicas,
-            ..decode(&self.admit(request)?)?
-        };
+        let command = Restore { replicas: self.replicas, ..decode(&self.admit(request)?)? };
         let subject = format!("{:?} {}", command.stage(), command.backup);
         let answer = self.node.internal()?.catalog(CatalogOp::Restore(command)).await;
         if let CatalogAnswer::Rejected(rejection) = answer.map_err(unavailable)? {

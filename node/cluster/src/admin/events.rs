@@ -50,9 +50,7 @@ impl Service {
             }
         }
         reply.events.sort_by_key(|event| (event.time_ms, event.node));
-        reply
-            .events
-            .drain(..reply.events.len().saturating_sub(filter.limit));
+        reply.events.drain(..reply.events.len().saturating_sub(filter.limit));
         Ok(reply)
     }
 
@@ -80,20 +78,14 @@ impl Service {
         let call = async {
             let channel = raft::peers::connect(self.env.net.clone(), &node.peer_address).await;
             let client = AdminClient::new(channel.map_err(|error| plain(&error))?);
-            let reply = client
-                .max_decoding_message_size(REPLY_BYTES_MAX)
-                .events(request)
-                .await;
+            let reply = client.max_decoding_message_size(REPLY_BYTES_MAX).events(request).await;
             let mut reply = reply
                 .map_err(|status| match status.code() {
                     tonic::Code::Unimplemented => "its version has no journal".to_owned(),
                     _ => status.message().to_owned(),
                 })?
                 .into_inner();
-            reply
-                .unanswered
-                .remove(&node.node_id)
-                .map_or(Ok(reply.events), Err)
+            reply.unanswered.remove(&node.node_id).map_or(Ok(reply.events), Err)
         };
         let events = tokio::time::timeout(PEER_TIMEOUT, call).await;
         events.unwrap_or_else(|_| Err("request timed out".to_owned()))
@@ -102,16 +94,12 @@ impl Service {
 
 fn filter(request: &pb::EventsRequest) -> Result<Filter, Status> {
     if !(1..=LIMIT_MAX).contains(&request.limit) {
-        return Err(Status::invalid_argument(format!(
-            "the limit must be from 1 to {LIMIT_MAX}"
-        )));
+        return Err(Status::invalid_argument(format!("the limit must be from 1 to {LIMIT_MAX}")));
     }
     let kinds = request.kinds.iter().map(|kind| kind.parse());
     Ok(Filter {
         time_ms: request.since_ms..request.until_ms.unwrap_or(u64::MAX),
-        kinds: kinds
-            .collect::<Result<_, String>>()
-            .map_err(Status::invalid_argument)?,
+        kinds: kinds.collect::<Result<_, String>>().map_err(Status::invalid_argument)?,
         subject: request.subject.clone(),
         subjects: Vec::new(),
         limit: request.limit as usize,

@@ -47,11 +47,7 @@ pub struct Admin {
 impl Admin {
     /// Creates the state for a node that has not joined a cluster yet.
     pub fn new(node: Sources) -> Admin {
-        Admin {
-            node,
-            catalog: Arc::default(),
-            services: Arc::default(),
-        }
+        Admin { node, catalog: Arc::default(), services: Arc::default() }
     }
 
     /// Supplies the catalog and the services once the node has joined.
@@ -81,15 +77,8 @@ pub async fn serve(
         .route("/status", get(node_status))
         .with_state(admin);
     let acceptor = Acceptor::new(listener, CONNECTIONS_MAX);
-    let port = Arc::new(Port {
-        net,
-        routes,
-        open_metrics,
-    });
-    let stop = Stop {
-        drain: end.clone(),
-        end: end.clone(),
-    };
+    let port = Arc::new(Port { net, routes, open_metrics });
+    let stop = Stop { drain: end.clone(), end: end.clone() };
     while let Some(accepted) = end.run_until_cancelled(acceptor.accept()).await {
         tokio::spawn(port.clone().converse(accepted, stop.clone()));
     }
@@ -106,11 +95,7 @@ async fn ready(
     Extension(caller): Extension<Caller>,
 ) -> (StatusCode, String) {
     let readiness = &admin.node.readiness;
-    let code = if readiness.is_ready() {
-        StatusCode::OK
-    } else {
-        StatusCode::SERVICE_UNAVAILABLE
-    };
+    let code = if readiness.is_ready() { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE };
     let text = match caller {
         Caller::Unauthenticated if readiness.is_ready() => "ready\n".to_owned(),
         Caller::Unauthenticated => "not ready\n".to_owned(),

@@ -47,9 +47,7 @@ impl Service {
         if nodes.is_empty() {
             return Err(Status::not_found("there is no such node"));
         }
-        let pairs = nodes
-            .iter()
-            .flat_map(|node| groups.iter().map(move |group| (*node, *group)));
+        let pairs = nodes.iter().flat_map(|node| groups.iter().map(move |group| (*node, *group)));
         let replicas = join_all(pairs.map(async |(node, group)| {
             if node.node_id == here {
                 retry_here(&self.peer_handler.groups, group, request.from_peer).await
@@ -90,9 +88,7 @@ fn groups_of(catalog: &CatalogView, name: &str) -> Result<Vec<GroupId>, Status> 
         false => name == key.name,
     };
     let found: Vec<(ResourceKey, GroupId)> = catalog.read(|c| {
-        let queues = c
-            .groups()
-            .filter_map(|group| Some((group.resource.clone()?, group.group_id)));
+        let queues = c.groups().filter_map(|group| Some((group.resource.clone()?, group.group_id)));
         let queues = queues.filter(|(key, _)| is_meant(key));
         queues.map(|(key, group)| (key, GroupId(group))).collect()
     });
@@ -137,10 +133,5 @@ async fn retry_here(groups: &Groups, group: GroupId, from_peer: bool) -> pb::Ret
 }
 
 fn retried(node: u64, group: GroupId, state: State, reason: String) -> pb::Retried {
-    pb::Retried {
-        group: group.0,
-        node,
-        state: state.into(),
-        reason,
-    }
+    pb::Retried { group: group.0, node, state: state.into(), reason }
 }

@@ -50,17 +50,15 @@ impl Service {
 
     pub(super) fn internal(&self) -> Result<InternalClient, Status> {
         let internal = self.peer_handler.internal.read().clone();
-        internal.ok_or_else(
-            || match self.peer_handler.groups.quarantine_of(GroupId::CATALOG) {
-                Some(quarantine) => Status::unavailable(format!(
-                    "{quarantine}; retry it on this node with `millrace cluster retry catalog`"
-                )),
-                None => Status::unavailable(match self.readiness.waits().reason() {
-                    Some(reason) => format!("this node has not joined a cluster yet: {reason}"),
-                    None => "this node has not joined a cluster yet".to_owned(),
-                }),
-            },
-        )
+        internal.ok_or_else(|| match self.peer_handler.groups.quarantine_of(GroupId::CATALOG) {
+            Some(quarantine) => Status::unavailable(format!(
+                "{quarantine}; retry it on this node with `millrace cluster retry catalog`"
+            )),
+            None => Status::unavailable(match self.readiness.waits().reason() {
+                Some(reason) => format!("this node has not joined a cluster yet: {reason}"),
+                None => "this node has not joined a cluster yet".to_owned(),
+            }),
+        })
     }
 
     pub(super) async fn order(&self, op: CatalogOp) -> Result<Response<pb::Done>, Status> {
@@ -108,10 +106,7 @@ impl pb::admin_server::Admin for Service {
     ) -> Result<Response<pb::Done>, Status> {
         operator(&request)?;
         let pb::DrainRequest { node, drain } = request.into_inner();
-        let drain = DrainNode {
-            node_id: node,
-            drain,
-        };
+        let drain = DrainNode { node_id: node, drain };
         self.order(CatalogOp::DrainNode(drain)).await
     }
 
@@ -216,9 +211,7 @@ fn operator_or_node<T>(request: &Request<T>, for_nodes: bool) -> Result<(), Stat
     if caller.is_operator() || for_nodes && caller.is_node() {
         return Ok(());
     }
-    Err(Status::permission_denied(
-        "this requires the certificate of an operator",
-    ))
+    Err(Status::permission_denied("this requires the certificate of an operator"))
 }
 
 pub(super) fn rejected(rejection: &CatalogRejection) -> Status {

@@ -66,9 +66,7 @@ impl Service {
                 )));
             }
             let handed_over = leader_transfer::hand_over(group, catalog.peers(), |node| node == to);
-            handed_over
-                .await
-                .map_err(|e| Status::unavailable(e.to_string()))?;
+            handed_over.await.map_err(|e| Status::unavailable(e.to_string()))?;
             return Ok(Response::new(pb::Done {}));
         }
         let leader = leadership.leader.ok_or_else(unled)?;
@@ -77,10 +75,7 @@ impl Service {
         let channel = raft::peers::connect(self.env.net.clone(), &leader.peer_address)
             .await
             .map_err(|e| Status::unavailable(e.to_string()))?;
-        let request = pb::TransferRequest {
-            group: GroupId::CATALOG.0,
-            node: to.0,
-        };
+        let request = pb::TransferRequest { group: GroupId::CATALOG.0, node: to.0 };
         AdminClient::new(channel).transfer(request).await
     }
 }

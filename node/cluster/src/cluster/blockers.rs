@@ -27,11 +27,8 @@ impl Blockers {
     pub(crate) fn wait(&self, reason: String) {
         let now = Instant::now();
         let mut wait = self.0.lock();
-        let wait = wait.get_or_insert_with(|| Blocker {
-            since: now,
-            reason: String::new(),
-            logged: None,
-        });
+        let wait =
+            wait.get_or_insert_with(|| Blocker { since: now, reason: String::new(), logged: None });
         wait.reason = reason;
         if wait.is_due(now) {
             let seconds = now.duration_since(wait.since).as_secs();
@@ -70,11 +67,7 @@ mod tests {
     #[test]
     fn a_short_wait_is_not_logged_and_a_long_one_again_and_again() {
         let begun = Instant::now();
-        let mut wait = Blocker {
-            since: begun,
-            reason: "no seed answers".to_owned(),
-            logged: None,
-        };
+        let mut wait = Blocker { since: begun, reason: "no seed answers".to_owned(), logged: None };
         let mut logged = Vec::new();
         for second in 0..25 {
             let now = begun + Duration::from_secs(second);

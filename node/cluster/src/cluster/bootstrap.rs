@@ -107,10 +107,7 @@ async fn look_around(
         if let Some(promised) = &promised_to
             && founds_no_more(promised, &Founder::of(&record), &reply)
         {
-            tracing::info!(
-                founder = promised.node_id,
-                "withdrew a promise to bootstrap a cluster"
-            );
+            tracing::info!(founder = promised.node_id, "withdrew a promise to bootstrap a cluster");
             identity.lock().release(promised)?;
         }
         found.insert(NodeId(record.node_id), record);
@@ -124,10 +121,7 @@ async fn look_around(
 /// The result of one round of handshakes.
 enum Seen {
     /// No cluster exists. Holds the nodes found, including this one, and the unresponsive seeds.
-    Nodes {
-        found: BTreeMap<NodeId, NodeRecord>,
-        silent: Vec<String>,
-    },
+    Nodes { found: BTreeMap<NodeId, NodeRecord>, silent: Vec<String> },
     /// An existing cluster, which this node joined or cannot join yet.
     Cluster(String),
     /// Seeds that belong to different clusters. Joining either of them would be a guess.
@@ -195,10 +189,7 @@ async fn found_cluster(
         if members.len() == expected {
             break;
         }
-        let request = HelloRequest {
-            found: true,
-            ..hello(me)
-        };
+        let request = HelloRequest { found: true, ..hello(me) };
         if let Ok((reply, record)) = greet(env, &other.peer_address, request).await
             && reply.promised
             && record.incarnation == other.incarnation
@@ -226,10 +217,8 @@ async fn enter(
     me: &NodeRecord,
     living: &[(&str, Answer)],
 ) -> anyhow::Result<Seen> {
-    let clusters: BTreeSet<&str> = living
-        .iter()
-        .map(|(_, (reply, _))| reply.cluster.as_str())
-        .collect();
+    let clusters: BTreeSet<&str> =
+        living.iter().map(|(_, (reply, _))| reply.cluster.as_str()).collect();
     if clusters.len() > 1 {
         let seed =
             |(address, (reply, _)): &(&str, Answer)| format!("{address} to {}", reply.cluster);
@@ -259,23 +248,13 @@ async fn join(
     reply: &HelloReply,
 ) -> anyhow::Result<()> {
     if reply.promised {
-        let members = reply
-            .members
-            .iter()
-            .filter_map(|m| NodeRecord::decode(m.clone()).ok());
+        let members = reply.members.iter().filter_map(|m| NodeRecord::decode(m.clone()).ok());
         let founders = members.map(|m| Founder::of(&m)).collect();
         identity.lock().belong(&reply.cluster, founders)?;
-        tracing::info!(
-            cluster = reply.cluster,
-            "this node is a bootstrap member of its cluster"
-        );
+        tracing::info!(cluster = reply.cluster, "this node is a bootstrap member of its cluster");
         return Ok(());
     }
-    let request = HelloRequest {
-        join: true,
-        renumber: config.renumber,
-        ..hello(me)
-    };
+    let request = HelloRequest { join: true, renumber: config.renumber, ..hello(me) };
     let Ok((answer, _)) = greet(env, seed, request).await else {
         return Ok(());
     };
@@ -317,19 +296,12 @@ mod tests {
     use super::*;
 
     fn node(node_id: u64, incarnation: &str) -> Founder {
-        Founder {
-            node_id,
-            incarnation: incarnation.to_owned(),
-            peer_address: String::new(),
-        }
+        Founder { node_id, incarnation: incarnation.to_owned(), peer_address: String::new() }
     }
 
     fn promised_to(members: &[Founder]) -> HelloReply {
         HelloReply {
-            members: members
-                .iter()
-                .map(|m| m.record().encode_to_vec().into())
-                .collect(),
+            members: members.iter().map(|m| m.record().encode_to_vec().into()).collect(),
             ..Default::default()
         }
     }
@@ -339,20 +311,11 @@ mod tests {
         let (founder, reborn, other) = (node(2, "a"), node(2, "b"), node(1, "c"));
         let stands = |speaker: &Founder, reply| !founds_no_more(&founder, speaker, &reply);
         assert!(stands(&founder, promised_to(std::slice::from_ref(&founder))));
-        assert!(
-            stands(&other, promised_to(std::slice::from_ref(&other))),
-            "another node speaks"
-        );
-        assert!(
-            !stands(&founder, promised_to(std::slice::from_ref(&other))),
-            "it gave way"
-        );
+        assert!(stands(&other, promised_to(std::slice::from_ref(&other))), "another node speaks");
+        assert!(!stands(&founder, promised_to(std::slice::from_ref(&other))), "it gave way");
         assert!(!stands(&founder, promised_to(&[])), "it was released itself");
         assert!(!stands(&reborn, promised_to(&[])), "its directory was lost");
-        let founded = HelloReply {
-            cluster: "cluster".to_owned(),
-            ..Default::default()
-        };
+        let founded = HelloReply { cluster: "cluster".to_owned(), ..Default::default() };
         assert!(stands(&founder, founded), "it has founded");
     }
 }

@@ -83,38 +83,15 @@ mod tests {
         assert_eq!(expected(false, None, &["localhost:4567"]), Ok(Some(1)), "itself");
         assert_eq!(expected(false, None, &["host2:4567"]), Ok(None));
         assert_eq!(expected(false, None, &["host1:4567", "host2:4567"]), Ok(None));
-        assert_eq!(
-            expected(false, None, &["localhost:4577"]),
-            Ok(None),
-            "another port"
-        );
+        assert_eq!(expected(false, None, &["localhost:4577"]), Ok(None), "another port");
         let three = ["host1:4567", "host2:4567", "host3:4567"];
         assert_eq!(expected(false, Some(3), &three), Ok(Some(3)));
-        assert_eq!(
-            expected(false, Some(3), &["host2:4567", "host3:4567"]),
-            Ok(Some(3))
-        );
+        assert_eq!(expected(false, Some(3), &["host2:4567", "host3:4567"]), Ok(Some(3)));
         assert_eq!(expected(false, Some(1), &["host1:4567"]), Ok(Some(1)));
-        assert_eq!(
-            expected(false, Some(1), &["host2:4567"]),
-            Ok(None),
-            "a second one"
-        );
+        assert_eq!(expected(false, Some(1), &["host2:4567"]), Ok(None), "a second one");
         assert_eq!(expected(true, None, &["host2:4567"]), Ok(None));
-        assert!(
-            expected(true, None, &["host1:4567"])
-                .unwrap_err()
-                .contains("--join needs")
-        );
-        assert!(
-            expected(true, Some(3), &three)
-                .unwrap_err()
-                .contains("--bootstrap-expect")
-        );
-        assert!(
-            expected(false, Some(0), &[])
-                .unwrap_err()
-                .contains("from 1 to 99, not 0")
-        );
+        assert!(expected(true, None, &["host1:4567"]).unwrap_err().contains("--join needs"));
+        assert!(expected(true, Some(3), &three).unwrap_err().contains("--bootstrap-expect"));
+        assert!(expected(false, Some(0), &[]).unwrap_err().contains("from 1 to 99, not 0"));
     }
 }

@@ -45,11 +45,7 @@ const ROUNDS_MAX: usize = 5;
 
 /// The version string that this node registers with.
 pub(crate) fn own_version(level: Level) -> String {
-    let version = NodeVersion {
-        release: env!("CARGO_PKG_VERSION").to_owned(),
-        level,
-        held: false,
-    };
+    let version = NodeVersion { release: env!("CARGO_PKG_VERSION").to_owned(), level, held: false };
     version.to_string()
 }
 
@@ -127,10 +123,7 @@ async fn step(internal: &InternalClient) {
     let Some(to) = due(&internal.catalog) else {
         return;
     };
-    match internal
-        .catalog(CatalogOp::RaiseLevel(RaiseLevel { to: to.0 }))
-        .await
-    {
+    match internal.catalog(CatalogOp::RaiseLevel(RaiseLevel { to: to.0 })).await {
         Ok(CatalogAnswer::Done(_)) => {
             tracing::info!(level = %to, "raised the cluster's feature level")
         }
@@ -168,10 +161,7 @@ struct Spread {
 
 impl Spread {
     fn new(groups: &Groups) -> Spread {
-        Spread {
-            updates: groups.updates(),
-            level: Level::ZERO,
-        }
+        Spread { updates: groups.updates(), level: Level::ZERO }
     }
 
     /// Raises the level of each led group that is below `level`, the cluster's.
@@ -253,18 +243,10 @@ mod tests {
 
     #[test]
     fn the_mark_comes_and_goes() {
-        let node = |version: &str| NodeRecord {
-            version: version.to_owned(),
-            ..NodeRecord::default()
-        };
+        let node =
+            |version: &str| NodeRecord { version: version.to_owned(), ..NodeRecord::default() };
         let version = |record: NodeRecord| record.version;
-        assert_eq!(
-            version(marked(&node("0.1.0+level.8"), true)),
-            "0.1.0+level.8.held"
-        );
-        assert_eq!(
-            version(marked(&node("0.1.0+level.8.held"), false)),
-            "0.1.0+level.8"
-        );
+        assert_eq!(version(marked(&node("0.1.0+level.8"), true)), "0.1.0+level.8.held");
+        assert_eq!(version(marked(&node("0.1.0+level.8.held"), false)), "0.1.0+level.8");
     }
 }

@@ -20,10 +20,7 @@ pub(crate) type Answer = (HelloReply, NodeRecord);
 
 /// Builds a handshake request that only introduces `me`.
 pub(crate) fn hello(me: &NodeRecord) -> HelloRequest {
-    HelloRequest {
-        node: me.encode_to_vec().into(),
-        ..Default::default()
-    }
+    HelloRequest { node: me.encode_to_vec().into(), ..Default::default() }
 }
 
 /// Performs a handshake with the node at `address`.
@@ -79,10 +76,7 @@ pub fn plain(error: &(dyn std::error::Error + 'static)) -> String {
 
 /// Explains a failed call to an operator, who may have given the wrong port.
 pub fn rejected(status: &tonic::Status) -> String {
-    if ANSWERS_OF_OTHERS
-        .iter()
-        .any(|words| status.message().contains(words))
-    {
+    if ANSWERS_OF_OTHERS.iter().any(|words| status.message().contains(words)) {
         return no_peer();
     }
     match std::error::Error::source(status) {

@@ -34,29 +34,15 @@ impl PeerHandler {
         async move {
             match internal {
                 Some(internal) if hello.join && hello.renumber && !reply.cluster.is_empty() => {
-                    let own = if admission == Admission::Ask {
-                        asker.node_id
-                    } else {
-                        0
-                    };
-                    admit(
-                        &internal,
-                        NodeRecord {
-                            node_id: own,
-                            ..asker
-                        },
-                        above,
-                        reply,
-                    )
-                    .await
+                    let own = if admission == Admission::Ask { asker.node_id } else { 0 };
+                    admit(&internal, NodeRecord { node_id: own, ..asker }, above, reply).await
                 }
                 Some(internal) if hello.join && !reply.cluster.is_empty() => match admission {
                     Admission::Ask => take_in(&internal.router, asker, reply).await,
                     Admission::Unknown => reply,
-                    Admission::Rejected => pb::HelloReply {
-                        rejection: number_taken(asker.node_id),
-                        ..reply
-                    },
+                    Admission::Rejected => {
+                        pb::HelloReply { rejection: number_taken(asker.node_id), ..reply }
+                    }
                 },
                 _ => reply,
             }
@@ -139,9 +125,7 @@ impl PeerHandler {
             return reply;
         }
         let founders = identity.founders();
-        if founders
-            .iter()
-            .any(|f| f.node_id == asker.node_id && f.incarnation == asker.incarnation)
+        if founders.iter().any(|f| f.node_id == asker.node_id && f.incarnation == asker.incarnation)
         {
             reply.promised = true;
             reply.members = founders.iter().map(told).collect();
@@ -197,11 +181,7 @@ mod tests {
     use super::*;
 
     fn node(node_id: u64, incarnation: &str) -> Founder {
-        Founder {
-            node_id,
-            incarnation: incarnation.to_owned(),
-            peer_address: String::new(),
-        }
+        Founder { node_id, incarnation: incarnation.to_owned(), peer_address: String::new() }
     }
 
     #[test]

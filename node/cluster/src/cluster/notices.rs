@@ -57,17 +57,12 @@ pub(crate) async fn watch(
         for id in &look.closed {
             leaders.0.remove(id);
         }
-        let led = look
-            .open
-            .iter()
-            .map(|group| (group.id(), group.leadership().leader));
+        let led = look.open.iter().map(|group| (group.id(), group.leadership().leader));
         for (leader, groups) in leaders.look(led) {
             // Every replica sees the change, but one event is enough.
             for group in groups.iter().filter(|_| leader == peers.me()) {
                 journal.record(Kind::Leader, |event| {
-                    event
-                        .of("elected", catalog.group_name(*group))
-                        .with("group", group.0)
+                    event.of("elected", catalog.group_name(*group)).with("group", group.0)
                 });
             }
             let names = names(&catalog, &groups);
@@ -178,8 +173,7 @@ mod tests {
             let news =
                 leaders.look(led.map(|(leader, group)| (GroupId(group), leader.map(NodeId))));
             let news = news.into_iter();
-            news.map(|(leader, groups)| (leader.0, groups.len()))
-                .collect::<Vec<_>>()
+            news.map(|(leader, groups)| (leader.0, groups.len())).collect::<Vec<_>>()
         };
         assert_eq!(look([Some(1), Some(1), None]), [], "first leaders are no news");
         assert_eq!(look([None, Some(2), Some(1)]), [(2, 1)]);

@@ -110,10 +110,8 @@ impl PeerService for PeerHandler {
         caller: &Caller,
     ) -> BoxFuture<'static, Result<pb::HelloReply, Status>> {
         let Ok(asker) = NodeRecord::decode(hello.node.clone()) else {
-            return ready(Err(Status::invalid_argument(
-                "the request does not identify a node",
-            )))
-            .boxed();
+            return ready(Err(Status::invalid_argument("the request does not identify a node")))
+                .boxed();
         };
         let too_old = |error: anyhow::Error| Status::failed_precondition(error.to_string());
         let claimed = handshake_server::check(caller, &asker, self.same_directory(&asker).as_ref());

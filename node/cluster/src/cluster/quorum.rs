@@ -96,17 +96,13 @@ impl Watched {
     }
 
     fn given_up(&mut self, now: Instant) {
-        let doubled = self
-            .given_up
-            .map_or(1, |(_, doubled)| (doubled + 1).min(DOUBLED_MAX));
+        let doubled = self.given_up.map_or(1, |(_, doubled)| (doubled + 1).min(DOUBLED_MAX));
         self.given_up = Some((now, doubled));
         self.silent = None;
     }
 
     fn is_worth_keeping(&mut self, now: Instant) -> bool {
-        self.given_up = self
-            .given_up
-            .filter(|(at, _)| now.duration_since(*at) < FORGOTTEN);
+        self.given_up = self.given_up.filter(|(at, _)| now.duration_since(*at) < FORGOTTEN);
         self.silent.is_some() || self.given_up.is_some()
     }
 }

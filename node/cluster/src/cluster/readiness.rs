@@ -227,12 +227,7 @@ impl Starting {
                 Missing::Others(format!("{known} of {founders} bootstrap nodes have started"))
             });
         }
-        match register(
-            &self.router,
-            feature_levels::registration(&self.catalog, &self.me),
-        )
-        .await
-        {
+        match register(&self.router, feature_levels::registration(&self.catalog, &self.me)).await {
             Ok(()) => Ok(Missing::Look),
             Err(Registration::Removed(reason)) => Err(Removed(reason).into()),
             Err(Registration::Rejected(reason)) => {
@@ -299,9 +294,7 @@ fn leaderless(catalog: &CatalogView, peers: &Peers) -> String {
     let (voters, _) = group.members();
     let away = voters.iter().filter(|node| !peers.is_connected(**node));
     let away = away.map(|node| {
-        let address = peers
-            .address(*node)
-            .unwrap_or_else(|| "address unknown".to_owned());
+        let address = peers.address(*node).unwrap_or_else(|| "address unknown".to_owned());
         format!("node {node} ({address})")
     });
     let away: Vec<String> = away.collect();

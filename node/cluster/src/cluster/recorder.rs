@@ -44,14 +44,12 @@ impl Recorder {
         self.sample_quarantines(catalog, groups);
         let full = self.admission.own();
         let before = std::mem::replace(&mut self.full, full);
-        for (resource, was, is) in [
-            ("disk", before.disk, full.disk),
-            ("memory", before.memory, full.memory),
-        ] {
+        for (resource, was, is) in
+            [("disk", before.disk, full.disk), ("memory", before.memory, full.memory)]
+        {
             if was != is {
                 let action = if is { "started" } else { "ended" };
-                self.journal
-                    .record(Kind::Throttle, |event| event.of(action, resource));
+                self.journal.record(Kind::Throttle, |event| event.of(action, resource));
             }
         }
         for (operation, ended) in self.throttled.sample(self.requests.take_throttled()) {
@@ -76,9 +74,7 @@ impl Recorder {
         }
         for group in released {
             self.journal.record(Kind::Quarantine, |event| {
-                event
-                    .of("released", catalog.group_name(group))
-                    .with("group", group.0)
+                event.of("released", catalog.group_name(group)).with("group", group.0)
             });
         }
     }

@@ -29,10 +29,8 @@ pub(super) enum Registration {
 /// See [`Registration`].
 pub(super) async fn register(router: &Router, record: NodeRecord) -> Result<(), Registration> {
     let node_id = record.node_id;
-    let command = CatalogCommand {
-        invocation: Bytes::new(),
-        op: Some(CatalogOp::RegisterNode(record)),
-    };
+    let command =
+        CatalogCommand { invocation: Bytes::new(), op: Some(CatalogOp::RegisterNode(record)) };
     let command = Command {
         group: GroupId::CATALOG,
         replicas: Arc::from([] as [NodeId; 0]),
@@ -79,10 +77,7 @@ pub(super) async fn admit(
     mut reply: pb::HelloReply,
 ) -> pb::HelloReply {
     let node_id = asker.node_id;
-    let admit = AdmitNode {
-        node: Some(asker),
-        above,
-    };
+    let admit = AdmitNode { node: Some(asker), above };
     match internal.catalog(CatalogOp::AdmitNode(admit)).await {
         Ok(CatalogAnswer::Node(node)) => {
             reply.joined = true;

@@ -22,11 +22,7 @@ const DRAIN_PAUSE: Duration = Duration::from_millis(10);
 
 /// Transfers every group that this node leads to its most up-to-date follower.
 pub(crate) async fn hand_over(groups: &Arc<Groups>, peers: &Arc<Peers>) {
-    let led: Vec<Arc<Group>> = groups
-        .list()
-        .into_iter()
-        .filter(|g| g.leadership().leads)
-        .collect();
+    let led: Vec<Arc<Group>> = groups.list().into_iter().filter(|g| g.leadership().leads).collect();
     if led.is_empty() {
         return;
     }

@@ -113,24 +113,17 @@ async fn ask(peers: Arc<Peers>, node: NodeId) -> Answer {
 }
 
 fn free_space(state: &pb::NodeStateReply) -> Option<FreeSpace> {
-    Some(FreeSpace {
-        bytes: state.room_bytes?,
-        video_bytes: state.video_room_bytes?,
-    })
+    Some(FreeSpace { bytes: state.room_bytes?, video_bytes: state.video_room_bytes? })
 }
 
 /// A node of an earlier version has only one watermark, and does not report its free bytes.
 fn shortage(state: pb::NodeStateReply) -> Option<Shortage> {
     if state.only_largest {
-        return Some(Shortage::Largest(
-            state.largest.into_iter().map(GroupId).collect(),
-        ));
+        return Some(Shortage::Largest(state.largest.into_iter().map(GroupId).collect()));
     }
     let free_bytes = state.free_bytes.unwrap_or(u64::MAX);
-    (state.disk_full || state.memory_full).then_some(Shortage::Full {
-        free_bytes,
-        only_memory: !state.disk_full,
-    })
+    (state.disk_full || state.memory_full)
+        .then_some(Shortage::Full { free_bytes, only_memory: !state.disk_full })
 }
 
 fn state_in(node: NodeId, body: Body) -> Result<Option<pb::NodeStateReply>, CallError> {

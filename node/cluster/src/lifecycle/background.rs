@@ -53,12 +53,7 @@ impl Core {
         let admin = Admin::new(self.sources());
         let data_dir = self.config.data_dir.clone();
         let usage = self.live.disk.clone();
-        tasks.spawn(scrape::watch(
-            usage,
-            self.env.clone(),
-            data_dir.clone(),
-            end.clone(),
-        ));
+        tasks.spawn(scrape::watch(usage, self.env.clone(), data_dir.clone(), end.clone()));
         let open_metrics = self.config.peer_security.open_metrics;
         tasks.spawn(admin::serve(admin.clone(), admin_port, open_metrics, end.clone()));
         tasks.spawn(admission::watch(
@@ -71,12 +66,7 @@ impl Core {
             end.clone(),
         ));
         self.repair(tasks);
-        tasks.spawn(states::keep(
-            self.clock.clone(),
-            self.groups.clone(),
-            self.peers.clone(),
-            end,
-        ));
+        tasks.spawn(states::keep(self.clock.clone(), self.groups.clone(), self.peers.clone(), end));
         admin
     }
 
@@ -142,11 +132,7 @@ impl Member {
             stalls: core.stalls.clone(),
         };
         tasks.spawn(moves::run(moves, end.clone()));
-        tasks.spawn(quorum::watch(
-            core.groups.clone(),
-            core.peers.clone(),
-            end.clone(),
-        ));
+        tasks.spawn(quorum::watch(core.groups.clone(), core.peers.clone(), end.clone()));
         let (groups, peers) = (core.groups.clone(), core.peers.clone());
         tasks.spawn(placement::full_leader::step_down(groups, peers, end.clone()));
         let planner = Planner {
@@ -175,10 +161,7 @@ impl Member {
             identity: core.identity.clone(),
         };
         tasks.spawn(feature_levels::run(levels, end.clone()));
-        let frame = Frame {
-            panics: core.live.panics.clone(),
-            stop: end.clone(),
-        };
+        let frame = Frame { panics: core.live.panics.clone(), stop: end.clone() };
         let mut workers = Workers::new(frame.clone());
         self.services.add_workers(&mut workers);
         for worker in workers.into_tasks() {
@@ -210,11 +193,8 @@ impl Member {
         let (groups, until) = (core.groups.clone(), end.clone());
         tasks.spawn(async move { Ok(groups.maintain(until).await?) });
         let live = &core.live;
-        let recorder = Recorder::new(
-            live.journal.clone(),
-            live.requests.clone(),
-            core.admission.clone(),
-        );
+        let recorder =
+            Recorder::new(live.journal.clone(), live.requests.clone(), core.admission.clone());
         tasks.spawn_safe(notices::watch(
             self.catalog.clone(),
             core.groups.clone(),

@@ -155,13 +155,7 @@ fn open_groups(config: &Config, env: &Env, peers: &Arc<Peers>) -> anyhow::Result
         snapshots: config.snapshots,
     };
     let store = || open_store(&config.data_dir, env);
-    Ok(Groups::start(
-        env.clone(),
-        &config.data_dir,
-        store,
-        peers.clone(),
-        options,
-    )?)
+    Ok(Groups::start(env.clone(), &config.data_dir, store, peers.clone(), options)?)
 }
 
 /// Opens the checkpoints in a data directory.

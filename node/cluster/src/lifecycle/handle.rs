@@ -18,11 +18,7 @@ pub struct Handle {
 impl Handle {
     /// A handle for a node that runs until `stop`.
     pub fn new(stop: CancellationToken) -> Handle {
-        Handle {
-            stop,
-            abort: CancellationToken::new(),
-            frontend: Arc::default(),
-        }
+        Handle { stop, abort: CancellationToken::new(), frontend: Arc::default() }
     }
 
     /// Stops the node without transferring leaderships or finishing requests.

@@ -36,22 +36,12 @@ impl Core {
     /// If the cluster rejects the node, or the catalog's files cannot be read.
     pub(super) async fn join(&self) -> anyhow::Result<Member> {
         let waits = self.readiness.waits();
-        bootstrap::belong(
-            &self.env,
-            &self.config,
-            &self.identity,
-            &self.me,
-            &self.peers,
-            waits,
-        )
-        .await?;
+        bootstrap::belong(&self.env, &self.config, &self.identity, &self.me, &self.peers, waits)
+            .await?;
         let catalog = self.open_catalog().await?;
         catalog.read(|c| self.hold.update(c));
         self.router.set_catalog(catalog.clone());
-        let internal = InternalClient {
-            catalog: catalog.clone(),
-            router: self.router.clone(),
-        };
+        let internal = InternalClient { catalog: catalog.clone(), router: self.router.clone() };
         *self.peer_handler.internal.write() = Some(internal.clone());
         let kms = KmsHandle::default();
         let backend = Backend {

@@ -124,9 +124,8 @@ async fn live(
     let core = Core::open(config, registry, env, journal)?;
     let Ports { api, peers, admin } = core.bind().await?;
     let node = format!("node {}", core.me.node_id);
-    journal.record(Kind::Node, |event| {
-        event.of("started", &node).with("version", &core.me.version)
-    });
+    journal
+        .record(Kind::Node, |event| event.of("started", &node).with("version", &core.me.version));
     // `stop` begins the shutdown; `end` ends everything that must work during it.
     let end = CancellationToken::new();
     let _end_with_this_function = end.clone().drop_guard();
@@ -167,9 +166,7 @@ async fn live(
     };
     journal.record(Kind::Node, |event| match &outcome {
         Ok(()) => event.of("stopped", &node),
-        Err(error) => event
-            .of("stopped", &node)
-            .with("reason", format_args!("{error:#}")),
+        Err(error) => event.of("stopped", &node).with("reason", format_args!("{error:#}")),
     });
     end.cancel();
     core.groups.shutdown().await;
@@ -183,10 +180,7 @@ impl Member {
         let core = &self.core;
         let (readiness, hold) = (core.readiness.clone(), core.hold.clone());
         let drain = CancellationToken::new();
-        let stop = http::Stop {
-            drain: drain.clone(),
-            end: tasks.end.clone(),
-        };
+        let stop = http::Stop { drain: drain.clone(), end: tasks.end.clone() };
         let frontend = http::Frontend::new(
             core.registry.clone(),
             self.services.clone(),
@@ -220,10 +214,10 @@ fn is_without_catalog(error: &anyhow::Error) -> bool {
 async fn follow_catalog(catalog: &CatalogView, identity: &Mutex<Identity>) -> anyhow::Result<u64> {
     let epoch = catalog.group().superseded().await;
     let known = || {
-        let nodes = catalog.nodes().into_iter().map(|node| KnownPeer {
-            node_id: node.node_id,
-            peer_address: node.peer_address,
-        });
+        let nodes = catalog
+            .nodes()
+            .into_iter()
+            .map(|node| KnownPeer { node_id: node.node_id, peer_address: node.peer_address });
         nodes.collect()
     };
     when_there_is_room(|| identity.lock().enter_catalog_epoch(epoch, known())).await?;

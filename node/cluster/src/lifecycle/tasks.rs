@@ -12,10 +12,7 @@ pub(super) struct Tasks {
 
 impl Tasks {
     pub(super) fn new(end: CancellationToken) -> Tasks {
-        Tasks {
-            all: JoinSet::new(),
-            end,
-        }
+        Tasks { all: JoinSet::new(), end }
     }
 
     /// Starts a task that can fail.

@@ -22,11 +22,7 @@ pub(super) struct Reports {
 
 impl Reports {
     pub(super) fn new(internal: InternalClient) -> Reports {
-        Reports {
-            internal,
-            under_way: None,
-            has_more: false,
-        }
+        Reports { internal, under_way: None, has_more: false }
     }
 
     /// Whether something is left to report. Reports can be lost, so only the catalog shows whether
@@ -36,9 +32,7 @@ impl Reports {
     }
 
     fn is_busy(&self) -> bool {
-        self.under_way
-            .as_ref()
-            .is_some_and(|report| !report.is_finished())
+        self.under_way.as_ref().is_some_and(|report| !report.is_finished())
     }
 
     fn send(&mut self, node_id: u64, groups: Vec<u64>) {

@@ -19,10 +19,7 @@ impl Placement {
     /// Closes the replicas that are open in an earlier epoch than the catalog's record. They are
     /// reopened if they are still placed here.
     pub(super) async fn close_superseded(&mut self, groups: &BTreeSet<GroupId>) {
-        let epoch_of = |id| {
-            self.catalog
-                .read(|c| c.group(id).map_or(0, |record| record.epoch))
-        };
+        let epoch_of = |id| self.catalog.read(|c| c.group(id).map_or(0, |record| record.epoch));
         let is_old = |id: &GroupId| {
             let current = epoch_of(*id);
             let epoch = || self.groups.get(*id).and_then(|group| group.epoch());
@@ -90,17 +87,10 @@ mod tests {
     #[test]
     fn a_founder_votes_until_its_group_has_moved_even_if_it_was_away_from_the_beginning() {
         assert!(still_takes_part(&leaving(), FOUNDER, false));
-        let moved = GroupRecord {
-            members: vec![3, 4, 5],
-            settled: 1,
-            ..leaving()
-        };
+        let moved = GroupRecord { members: vec![3, 4, 5], settled: 1, ..leaving() };
         assert!(!still_takes_part(&moved, FOUNDER, false));
         // It has had a replica since, and has forgotten it: as an empty one it would vote again.
-        let back = GroupRecord {
-            joined: vec![2, 3, 6],
-            ..leaving()
-        };
+        let back = GroupRecord { joined: vec![2, 3, 6], ..leaving() };
         assert!(!still_takes_part(&back, FOUNDER, false));
     }
 
@@ -112,11 +102,7 @@ mod tests {
 
     #[test]
     fn after_a_recovery_only_the_survivor_does_until_it_leads() {
-        let recovered = GroupRecord {
-            epoch: 1,
-            survivor: 6,
-            ..leaving()
-        };
+        let recovered = GroupRecord { epoch: 1, survivor: 6, ..leaving() };
         assert!(still_takes_part(&recovered, OTHER, true));
         assert!(!still_takes_part(&recovered, FOUNDER, true));
     }

@@ -23,11 +23,7 @@ pub(crate) struct Hold {
 
 impl Hold {
     pub(crate) fn new(awaits: bool, clock: Arc<AgreedClock>) -> Hold {
-        Hold {
-            awaits,
-            clock,
-            stage: watch::Sender::new(RestoreStage::None),
-        }
+        Hold { awaits, clock, stage: watch::Sender::new(RestoreStage::None) }
     }
 
     /// Takes over the catalog's stage. Waiting for a restore counts as loading.
@@ -37,8 +33,7 @@ impl Hold {
             false => catalog.restore_stage(),
         };
         self.clock.hold(is_held(&stage));
-        self.stage
-            .send_if_modified(|old| std::mem::replace(old, stage) != stage);
+        self.stage.send_if_modified(|old| std::mem::replace(old, stage) != stage);
     }
 
     /// Whether clients must be rejected, and replicas must stay closed.

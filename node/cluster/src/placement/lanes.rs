@@ -37,11 +37,7 @@ pub(super) enum Lane {
 
 impl Lane {
     fn of(record: &GroupRecord, me: NodeId, is_kept: bool) -> Lane {
-        if is_kept || record.is_initial_member(me.0) {
-            Lane::Here
-        } else {
-            Lane::Joins
-        }
+        if is_kept || record.is_initial_member(me.0) { Lane::Here } else { Lane::Joins }
     }
 
     /// How many may be opened at a time.
@@ -134,8 +130,7 @@ impl Placement {
                 }
                 self.under_way.insert((lane, id));
                 let (catalog, groups) = (self.catalog.clone(), self.groups.clone());
-                self.opening
-                    .spawn(async move { (id, open_one(&catalog, &groups, record).await) });
+                self.opening.spawn(async move { (id, open_one(&catalog, &groups, record).await) });
             }
         }
     }
@@ -208,13 +203,7 @@ async fn open_one(
     };
     let (id, prelude) = (GroupId(record.group_id), prelude(catalog, &record));
     groups
-        .open(
-            id,
-            MachineKind::of_group(&record),
-            &replicas(&record),
-            prelude,
-            origin,
-        )
+        .open(id, MachineKind::of_group(&record), &replicas(&record), prelude, origin)
         .await
         .map(drop)
 }

@@ -58,15 +58,9 @@ pub(crate) async fn yield_leadership(
 
 /// The follower that responded most recently. A dead node is silent for longer than a slow one.
 fn last_heard(followers: &[Follower], may_lead: impl Fn(NodeId) -> bool) -> Option<NodeId> {
-    let voters = followers
-        .iter()
-        .filter(|follower| follower.votes && may_lead(follower.node));
+    let voters = followers.iter().filter(|follower| follower.votes && may_lead(follower.node));
     let heard = voters.min_by_key(|follower| {
-        (
-            follower.heard.unwrap_or(Duration::MAX),
-            follower.lag,
-            follower.node,
-        )
+        (follower.heard.unwrap_or(Duration::MAX), follower.lag, follower.node)
     });
     heard.map(|follower| follower.node)
 }
@@ -111,24 +105,16 @@ mod tests {
             "a dead one lacks nothing"
         );
         assert_eq!(of(&[follower(2, 0, 600), follower(3, 17, 100)]), None);
-        let learner = Follower {
-            votes: false,
-            ..follower(2, 0, 1)
-        };
-        let new = Follower {
-            lag: None,
-            heard: None,
-            ..follower(3, 0, 1)
-        };
+        let learner = Follower { votes: false, ..follower(2, 0, 1) };
+        let new = Follower { lag: None, heard: None, ..follower(3, 0, 1) };
         assert_eq!(of(&[learner, new]), None);
         assert_eq!(of(&[]), None);
         let slow = [follower(2, 0, 3_000), follower(3, 40, 1_500), learner, new];
         assert_eq!(last_heard(&slow, |_| true), Some(NodeId(3)));
         assert_eq!(last_heard(&slow, |node| node == NodeId(2)), Some(NodeId(2)));
         assert_eq!(last_heard(&[learner], |_| true), None);
-        let other = successor(&[follower(2, 0, 1), follower(3, 1, 1)], LEASE, |node| {
-            node != NodeId(2)
-        });
+        let other =
+            successor(&[follower(2, 0, 1), follower(3, 1, 1)], LEASE, |node| node != NodeId(2));
         assert_eq!(other, Some(NodeId(3)));
     }
 }

@@ -36,10 +36,7 @@ impl Liveness {
     ) {
         for (node, ago) in answers {
             let last = ago.and_then(|ago| now.checked_sub(ago));
-            let known = self.0.entry(node).or_insert(Times {
-                since: now,
-                last: None,
-            });
+            let known = self.0.entry(node).or_insert(Times { since: now, last: None });
             known.last = known.last.max(last);
         }
     }

@@ -98,9 +98,7 @@ pub(crate) async fn follow(
     let mut seen = None;
     let hears = |wake| matches!(wake, Wake::Placement(_) | Wake::MoveTask(_));
     let mut listener = groups.listen(hears);
-    let mut wishes = groups
-        .replica_requests()
-        .context("another task opens and closes replicas")?;
+    let mut wishes = groups.replica_requests().context("another task opens and closes replicas")?;
     let mut current = std::pin::pin!(catalog.catch_up(Duration::MAX));
     let mut retries = groups.retries();
     let mut retry = tokio::time::interval(STATE_PAUSE);

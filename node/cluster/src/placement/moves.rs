@@ -98,13 +98,9 @@ pub(crate) async fn run(moves: Moves, stop: CancellationToken) -> anyhow::Result
         }
         let now = Instant::now();
         let (unsettled, misplaced) = moves.sort(&mut watched);
-        moves
-            .stalls
-            .retain(&unsettled.iter().map(|(group, _)| group.id()).collect());
+        moves.stalls.retain(&unsettled.iter().map(|(group, _)| group.id()).collect());
         for (group, record) in unsettled {
-            let is_due = moves
-                .stalls
-                .look(group.id(), Seen::of(&group, record.version), now);
+            let is_due = moves.stalls.look(group.id(), Seen::of(&group, record.version), now);
             if is_due && under_way.len() < AT_ONCE_MAX && under_way.insert(group.id()) {
                 let moves = moves.clone();
                 steps.spawn(async move {
@@ -198,9 +194,7 @@ impl Moves {
         if !unwanted.is_empty() {
             return group.remove_learners(unwanted).await.map(|()| Step::Done);
         }
-        let new = target
-            .iter()
-            .find(|node| !voters.contains(node) && !learners.contains(node));
+        let new = target.iter().find(|node| !voters.contains(node) && !learners.contains(node));
         if let Some(new) = new {
             tracing::info!(group = %group.id(), node = %new, "adding a replica");
             group.add_learner(*new).await?;
@@ -209,9 +203,7 @@ impl Moves {
         }
         let lags: BTreeMap<NodeId, Option<u64>> = group.lags().into_iter().collect();
         let lag = |node: &NodeId| lags.get(node).copied().flatten();
-        if let Some(behind) = learners
-            .iter()
-            .find(|node| lag(node).is_none_or(|lag| lag > LAG_MAX))
+        if let Some(behind) = learners.iter().find(|node| lag(node).is_none_or(|lag| lag > LAG_MAX))
         {
             return Ok(Step::Waits(format!("node {behind} is not up to date yet")));
         }
@@ -231,10 +223,7 @@ impl Moves {
     }
 
     async fn settle(&self, record: &GroupRecord) -> Result<Step, String> {
-        let settle = SettleGroup {
-            group_id: record.group_id,
-            version: record.version,
-        };
+        let settle = SettleGroup { group_id: record.group_id, version: record.version };
         let answer = self.internal.catalog(CatalogOp::SettleGroup(settle)).await;
         answer.map_err(|e| e.to_string())?;
         self.record("finished", record, ("nodes", format!("{:?}", record.replicas)));

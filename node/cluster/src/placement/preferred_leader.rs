@@ -24,10 +24,7 @@ const COORDINATOR_IDLE: Duration = Duration::from_secs(3);
 impl Moves {
     /// Transfers some groups to their preferred leaders, if those are stable and up to date.
     pub(super) async fn give_back(&self, misplaced: Vec<Misplaced>, there: &mut Electable) {
-        there.look(
-            &self.peers,
-            self.catalog.nodes().iter().map(|node| NodeId(node.node_id)),
-        );
+        there.look(&self.peers, self.catalog.nodes().iter().map(|node| NodeId(node.node_id)));
         let mut given = 0;
         for (group, wanted) in misplaced {
             if !there.is_stable(wanted)
@@ -53,9 +50,8 @@ impl Moves {
 
     /// Whether a transfer would cancel invocations. Balance is not worth that.
     fn runs_functions(&self, group: &Group) -> bool {
-        let resource = self
-            .catalog
-            .read(|c| Some(c.group(group.id())?.resource.as_ref()?.resource_type()));
+        let resource =
+            self.catalog.read(|c| Some(c.group(group.id())?.resource.as_ref()?.resource_type()));
         resource == Some(ResourceType::FunctionCoordinators)
             && group.unused_for() < COORDINATOR_IDLE
     }
@@ -81,9 +77,7 @@ impl Electable {
     }
 
     fn is_stable(&self, node: NodeId) -> bool {
-        self.since
-            .get(&node)
-            .is_some_and(|since| since.elapsed() >= STABLE)
+        self.since.get(&node).is_some_and(|since| since.elapsed() >= STABLE)
     }
 
     fn rests(&self, group: GroupId) -> bool {

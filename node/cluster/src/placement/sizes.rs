@@ -85,16 +85,8 @@ struct Seen {
 impl Stretch {
     fn note(&mut self, is_so: bool, bytes: u64, now: Instant) {
         self.0 = is_so.then(|| match self.0 {
-            None => Seen {
-                since: now,
-                least: bytes,
-                most: bytes,
-            },
-            Some(seen) => Seen {
-                least: seen.least.min(bytes),
-                most: seen.most.max(bytes),
-                ..seen
-            },
+            None => Seen { since: now, least: bytes, most: bytes },
+            Some(seen) => Seen { least: seen.least.min(bytes), most: seen.most.max(bytes), ..seen },
         });
     }
 
@@ -123,11 +115,7 @@ mod tests {
         assert_eq!(counts([100, 300, 100, 250, 250]), [100; 5]);
         assert_eq!(counts([100, 500, 400, 600]), [100, 100, 100, 400]);
         assert_eq!(counts([0, 9, 9, 9]), [0, 0, 0, 9]);
-        assert_eq!(
-            counts([100, 200, 200, 200]),
-            [100; 4],
-            "it is not twice as large yet"
-        );
+        assert_eq!(counts([100, 200, 200, 200]), [100; 4], "it is not twice as large yet");
     }
 
     #[test]

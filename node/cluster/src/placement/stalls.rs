@@ -43,12 +43,7 @@ impl Seen {
         let lags: BTreeMap<NodeId, Option<u64>> = group.lags().into_iter().collect();
         let learners = members.1.iter();
         let lag = learners.map(|node| lags.get(node).copied().flatten()).sum();
-        Seen {
-            version,
-            members,
-            lag,
-            asked: group.last_asked_for_state(),
-        }
+        Seen { version, members, lag, asked: group.last_asked_for_state() }
     }
 
     /// Whether the move has progressed since `earlier`. A growing lag is not progress, and neither
@@ -150,10 +145,7 @@ impl Stalls {
     pub fn of(&self, group: GroupId, now: Instant) -> Option<Stall> {
         let moves = self.0.lock();
         let known = moves.get(&group)?;
-        Some(Stall {
-            still: now.duration_since(known.since),
-            reason: known.reason.clone(),
-        })
+        Some(Stall { still: now.duration_since(known.since), reason: known.reason.clone() })
     }
 }
 
@@ -165,12 +157,7 @@ mod tests {
 
     fn seen(version: u64, learners: &[u64], lag: Option<u64>) -> Seen {
         let learners = learners.iter().copied().map(NodeId).collect();
-        Seen {
-            version,
-            members: (BTreeSet::from([NodeId(1)]), learners),
-            lag,
-            asked: None,
-        }
+        Seen { version, members: (BTreeSet::from([NodeId(1)]), learners), lag, asked: None }
     }
 
     fn still(stalls: &Stalls, now: Instant) -> u64 {
@@ -190,10 +177,7 @@ mod tests {
         assert_eq!(still(&stalls, at(30)), 10, "it falls behind");
         stalls.look(GROUP, seen(1, &[2], Some(899)), at(40));
         assert_eq!(still(&stalls, at(40)), 0, "it comes nearer");
-        let asked = Seen {
-            asked: Some((at(50), 1)),
-            ..seen(1, &[2], Some(899))
-        };
+        let asked = Seen { asked: Some((at(50), 1)), ..seen(1, &[2], Some(899)) };
         stalls.look(GROUP, asked.clone(), at(50));
         assert_eq!(still(&stalls, at(51)), 1, "it asked for a part of the state");
         stalls.look(GROUP, asked, at(60));
@@ -223,10 +207,7 @@ mod tests {
         // The first start anew was at second 100.
         let last_counted = 100 + u64::from(RESTARTS_MAX) - 2;
         assert_eq!(still(&stalls, at(120)), 120 - last_counted);
-        let elsewhere = Seen {
-            version: 2,
-            ..asked(120, 120)
-        };
+        let elsewhere = Seen { version: 2, ..asked(120, 120) };
         stalls.look(GROUP, elsewhere, at(120));
         assert_eq!(still(&stalls, at(120)), 0);
     }
@@ -250,10 +231,7 @@ mod tests {
         assert_eq!(stalls.of(GROUP, now).unwrap().reason, "no majority");
         stalls.failed(GROUP, "no majority".to_owned(), now);
         assert!(!stalls.look(GROUP, seen(1, &[], None), now));
-        assert!(
-            stalls.look(GROUP, seen(1, &[2], None), now),
-            "there is a new learner"
-        );
+        assert!(stalls.look(GROUP, seen(1, &[2], None), now), "there is a new learner");
         stalls.done(GROUP);
         assert_eq!(stalls.of(GROUP, now).unwrap().reason, "");
     }

@@ -24,10 +24,7 @@ pub(super) struct Sweep {
 
 impl Sweep {
     pub(super) fn of_all() -> Sweep {
-        Sweep {
-            next: GroupId::CATALOG,
-            pages: usize::MAX,
-        }
+        Sweep { next: GroupId::CATALOG, pages: usize::MAX }
     }
 
     /// Begins a routine sweep.

@@ -66,6 +66,5 @@ fn next(groups: &Groups, compared: &mut BTreeMap<GroupId, Compared>) -> Option<A
         })
     };
     let due = led.iter().filter(is_due);
-    due.min_by_key(|group| compared.get(&group.id()).map(|last| last.at))
-        .cloned()
+    due.min_by_key(|group| compared.get(&group.id()).map(|last| last.at)).cloned()
 }

@@ -31,13 +31,8 @@ pub(crate) enum Reason {
 }
 
 impl Reason {
-    const ALL: [Reason; 5] = [
-        Reason::Unsigned,
-        Reason::UnknownKey,
-        Reason::Signature,
-        Reason::Expired,
-        Reason::Policy,
-    ];
+    const ALL: [Reason; 5] =
+        [Reason::Unsigned, Reason::UnknownKey, Reason::Signature, Reason::Expired, Reason::Policy];
 
     pub(crate) fn of(error: &AuthError) -> Reason {
         match error {
@@ -132,10 +127,7 @@ impl AuditTrail {
             );
         }
         self.journal.record(Kind::Denied, |entry| {
-            event
-                .describe(entry)
-                .with("reason", reason.name())
-                .with("enforced", is_enforced)
+            event.describe(entry).with("reason", reason.name()).with("enforced", is_enforced)
         });
         if let Some(log) = &self.log {
             let mut record = self.cloud_trail(event);
@@ -150,19 +142,12 @@ impl AuditTrail {
     fn count(&self, event: &AuditEvent<'_>, reason: Reason) -> bool {
         let second = self.env.uptime.uptime().as_secs();
         let mut denials = self.denials.lock();
-        *denials
-            .counts
-            .entry((event.service.to_owned(), reason))
-            .or_default() += 1;
+        *denials.counts.entry((event.service.to_owned(), reason)).or_default() += 1;
         if std::mem::replace(&mut denials.second, second) != second {
             denials.recorded.clear();
         }
         let recorded = denials.recorded.entry(reason).or_default();
-        let what = [
-            event.access_key_id.unwrap_or_default(),
-            event.operation,
-            event.resource,
-        ];
+        let what = [event.access_key_id.unwrap_or_default(), event.operation, event.resource];
         recorded.len() < DENIALS_PER_SECOND
             && recorded.insert(what.map(|part| cut(part).to_owned()))
     }
@@ -210,10 +195,7 @@ impl AuditEvent<'_> {
             .of(self.operation, self.resource)
             .with("principal", self.requester.identity.principal.arn())
             .with("access_key_id", self.access_key_id.unwrap_or("none"))
-            .with(
-                "address",
-                address.map_or("none".to_owned(), |address| address.to_string()),
-            )
+            .with("address", address.map_or("none".to_owned(), |address| address.to_string()))
             .with("request_id", self.request_id.unwrap_or("none"))
     }
 
@@ -242,8 +224,5 @@ impl AuditEvent<'_> {
 }
 
 fn cut(string: &str) -> &str {
-    string
-        .char_indices()
-        .nth(CHARS_MAX)
-        .map_or(string, |(end, _)| &string[..end])
+    string.char_indices().nth(CHARS_MAX).map_or(string, |(end, _)| &string[..end])
 }

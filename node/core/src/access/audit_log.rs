@@ -27,10 +27,7 @@ impl AuditLog {
         append(&path, "")?;
         let (queue, lines) = mpsc::sync_channel(QUEUED_MAX);
         let dropped = Arc::<AtomicU64>::default();
-        let log = AuditLog {
-            queue,
-            dropped: dropped.clone(),
-        };
+        let log = AuditLog { queue, dropped: dropped.clone() };
         let thread = std::thread::Builder::new().name("audit-log".to_owned());
         thread.spawn(move || write_lines(&path, &lines, &dropped))?;
         Ok(log)
@@ -68,10 +65,6 @@ fn append(path: &Path, lines: &str) -> io::Result<()> {
     if path == Path::new("-") {
         return io::stdout().write_all(lines.as_bytes());
     }
-    let mut file = OpenOptions::new()
-        .append(true)
-        .create(true)
-        .mode(0o600)
-        .open(path)?;
+    let mut file = OpenOptions::new().append(true).create(true).mode(0o600).open(path)?;
     file.write_all(lines.as_bytes())
 }

@@ -73,9 +73,7 @@ impl Requester {
 
     /// Like [`Requester::service`], for a resource whose ARN names no account, such as a bucket.
     pub fn service_in(name: &str, source_arn: &str, account: &str, region: &str) -> Requester {
-        let mut identity = Identity::new(Principal::Service {
-            name: name.to_owned(),
-        });
+        let mut identity = Identity::new(Principal::Service { name: name.to_owned() });
         identity.keys.add("aws:SourceArn", source_arn);
         identity.keys.add("aws:SourceAccount", account);
         identity.keys.add("aws:SourceOwner", account);
@@ -83,11 +81,7 @@ impl Requester {
             identity: Arc::new(identity),
             kind: CredentialsKind::LongTerm,
             has_known_key: false,
-            origin: Origin {
-                is_secure: true,
-                region: region.to_owned(),
-                ..Origin::default()
-            },
+            origin: Origin { is_secure: true, region: region.to_owned(), ..Origin::default() },
         }
     }
 
@@ -98,10 +92,7 @@ impl Requester {
 
     /// Another identity on the same connection.
     pub fn with_identity(&self, identity: Identity) -> Requester {
-        Requester {
-            identity: Arc::new(identity),
-            ..self.clone()
-        }
+        Requester { identity: Arc::new(identity), ..self.clone() }
     }
 
     /// The principal's account. Services and unsigned callers have none.
@@ -126,11 +117,7 @@ impl Target {
     pub fn new(arn: impl Display, policy: &str, tags: &BTreeMap<String, String>) -> Target {
         let arn = arn.to_string();
         let compile = || Arc::new(Policy::stored(&arn, policy, PolicyKind::Resource));
-        Target {
-            policy: (!policy.is_empty()).then(compile),
-            tags: tags.clone(),
-            arn,
-        }
+        Target { policy: (!policy.is_empty()).then(compile), tags: tags.clone(), arn }
     }
 
     /// A resource without a policy or tags. It need not exist.
@@ -154,9 +141,7 @@ pub fn request_tags(tags: impl IntoIterator<Item = (impl AsRef<str>, impl AsRef<
 
 /// The condition keys of a request that removes tags.
 pub fn tag_keys(names: impl IntoIterator<Item = impl AsRef<str>>) -> Keys {
-    names.into_iter().fold(Keys::default(), |keys, name| {
-        keys.with("aws:TagKeys", name.as_ref())
-    })
+    names.into_iter().fold(Keys::default(), |keys, name| keys.with("aws:TagKeys", name.as_ref()))
 }
 
 /// The value of a condition key that all services share. `key` is in lower case.
@@ -179,12 +164,7 @@ pub(super) fn global_key(
             // IAM also has its own prefix for this key.
             let (_, name) = key.split_once(':')?;
             let name = name.strip_prefix("resourcetag/")?.to_lowercase();
-            target
-                .tags
-                .iter()
-                .find(|(tag, _)| tag.to_lowercase() == name)?
-                .1
-                .clone()
+            target.tags.iter().find(|(tag, _)| tag.to_lowercase() == name)?.1.clone()
         }
     })
 }

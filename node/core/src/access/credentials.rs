@@ -129,12 +129,7 @@ impl Lookup {
             Some(credentials) => credentials.identity.clone(),
             None => Arc::new(Identity::new(claimed_principal(caller))),
         };
-        Lookup {
-            stamp,
-            credentials,
-            identity,
-            signing_keys: Mutex::default(),
-        }
+        Lookup { stamp, credentials, identity, signing_keys: Mutex::default() }
     }
 
     /// Runs `verify` with the signing key for `scope`. The key is kept only if that succeeds, so
@@ -167,9 +162,8 @@ fn claimed_principal(caller: &Caller) -> Principal {
         return root(&caller.account, caller.region.as_str());
     };
     let digest = ring::digest::digest(&ring::digest::SHA256, arn.as_bytes());
-    let letters = digest.as_ref()[..17]
-        .iter()
-        .map(|byte| char::from(BASE_32[usize::from(byte % 32)]));
+    let letters =
+        digest.as_ref()[..17].iter().map(|byte| char::from(BASE_32[usize::from(byte % 32)]));
     Principal::User {
         account: caller.account.to_string(),
         id: "AIDA".chars().chain(letters).collect(),
@@ -192,11 +186,7 @@ type Lookups = RwLock<BTreeMap<Presented, Arc<Lookup>>>;
 impl CredentialsCache {
     pub(crate) fn get(&self, presented: &Presented, stamp: &Stamp) -> Option<Arc<Lookup>> {
         let find = |lookups: &Lookups| {
-            lookups
-                .read()
-                .get(presented)
-                .filter(|lookup| lookup.stamp == *stamp)
-                .cloned()
+            lookups.read().get(presented).filter(|lookup| lookup.stamp == *stamp).cloned()
         };
         find(&self.known).or_else(|| find(&self.unknown))
     }

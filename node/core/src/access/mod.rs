@@ -132,8 +132,7 @@ impl Access {
             request_id: None,
             resource: &target.arn,
         };
-        self.trail
-            .denied(&event, Reason::Policy, "AccessDenied", &denied.0);
+        self.trail.denied(&event, Reason::Policy, "AccessDenied", &denied.0);
         self.enforce(denied)
     }
 

@@ -30,10 +30,7 @@ pub struct Share<'a> {
 
 impl BodyBudget {
     fn new(bytes_max: usize) -> BodyBudget {
-        BodyBudget {
-            bytes_max,
-            bytes: AtomicUsize::new(0),
-        }
+        BodyBudget { bytes_max, bytes: AtomicUsize::new(0) }
     }
 
     /// Creates a budget of at most `bytes_max` for a node with this memory limit.
@@ -69,10 +66,7 @@ impl BodyBudget {
 
     /// Returns an empty share.
     pub fn share(&self) -> Share<'_> {
-        Share {
-            room: self,
-            bytes: 0,
-        }
+        Share { room: self, bytes: 0 }
     }
 }
 

@@ -97,10 +97,8 @@ mod tests {
 
     /// Each resource has one group, whose id is its size in KiB.
     fn largest(sizes_kib: &[u64]) -> Vec<u64> {
-        let resources = sizes_kib.iter().map(|kib| Resource {
-            bytes: kib << 10,
-            groups: vec![GroupId(*kib)],
-        });
+        let resources =
+            sizes_kib.iter().map(|kib| Resource { bytes: kib << 10, groups: vec![GroupId(*kib)] });
         largest_of(resources.collect()).map(|id| id.0).collect()
     }
 

@@ -104,10 +104,7 @@ mod tests {
     use super::*;
 
     fn space(total_bytes: u64) -> Space {
-        Space {
-            total_bytes,
-            free_bytes: 0,
-        }
+        Space { total_bytes, free_bytes: 0 }
     }
 
     #[test]
@@ -129,15 +126,10 @@ mod tests {
 
     #[test]
     fn what_is_full_stays_so_until_the_low_mark() {
-        let bounds = Bounds {
-            hard: 98,
-            high: 90,
-            low: 80,
-        };
+        let bounds = Bounds { hard: 98, high: 90, low: 80 };
         let mut gauge = Gauge::default();
-        let changes: Vec<bool> = [89, 90, 85, 81, 80, 85, 89, 95]
-            .map(|used| gauge.look(used, bounds))
-            .into();
+        let changes: Vec<bool> =
+            [89, 90, 85, 81, 80, 85, 89, 95].map(|used| gauge.look(used, bounds)).into();
         assert_eq!(changes, [false, true, false, false, true, false, false, true]);
         assert!(gauge.full);
         let hard = [97, 98, 95, 94, 97].map(|used| {

@@ -71,9 +71,7 @@ impl VideoShare {
         segment_bytes: u64,
     ) -> VideoUsage {
         let was_throttled = self.is_throttled();
-        let limit_bytes = marks
-            .video_disk_bytes
-            .or(space.map(|space| space.total_bytes / 2));
+        let limit_bytes = marks.video_disk_bytes.or(space.map(|space| space.total_bytes / 2));
         if let Some(limit) = limit_bytes {
             self.share.look(self.bytes, bounds(limit));
         }
@@ -89,11 +87,7 @@ impl VideoShare {
             };
             tracing::warn!(bytes, limit_bytes, "video is throttled: {cause}");
         }
-        VideoUsage {
-            bytes,
-            limit_bytes,
-            is_throttled,
-        }
+        VideoUsage { bytes, limit_bytes, is_throttled }
     }
 
     pub(super) fn is_throttled(&self) -> bool {
@@ -122,19 +116,12 @@ fn streams(groups: &Groups) -> Vec<GroupId> {
     let list = |machine: &Machine| {
         let catalog = machine.as_catalog()?;
         let streams = catalog.all(ResourceType::VideoStream);
-        let ids = streams
-            .flat_map(|stream| &stream.partitions)
-            .map(|id| GroupId(*id));
+        let ids = streams.flat_map(|stream| &stream.partitions).map(|id| GroupId(*id));
         let me = groups.me().0;
-        let is_here = |id: &GroupId| {
-            catalog
-                .group(*id)
-                .is_some_and(|group| group.members.contains(&me))
-        };
+        let is_here =
+            |id: &GroupId| catalog.group(*id).is_some_and(|group| group.members.contains(&me));
         Some(ids.filter(is_here).collect())
     };
     let catalog = groups.get(GroupId::CATALOG);
-    catalog
-        .and_then(|catalog| catalog.replica().read(list))
-        .unwrap_or_default()
+    catalog.and_then(|catalog| catalog.replica().read(list)).unwrap_or_default()
 }

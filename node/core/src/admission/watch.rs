@@ -149,18 +149,12 @@ async fn report(
 ) {
     // The log may run out of space first, for example under a disk quota.
     let is_log_short = groups.wal().space() != LogSpace::Ample;
-    let full = Full {
-        disk: disk.full || is_log_short,
-        memory: memory.full,
-    };
+    let full = Full { disk: disk.full || is_log_short, memory: memory.full };
     let shortage = if disk.hard || memory.hard || is_log_short {
         let on_disk = space.map_or(u64::MAX, |space| space.free_bytes);
         let on_disk = if is_log_short { 0 } else { on_disk };
         let free_bytes = on_disk.saturating_add(groups.wal().free_bytes());
-        Some(Shortage::Full {
-            free_bytes,
-            only_memory: !full.disk,
-        })
+        Some(Shortage::Full { free_bytes, only_memory: !full.disk })
     } else if full.any() || video.is_throttled() {
         match groups.shortages().of(groups.me()) {
             known @ Some(Shortage::Largest(_)) if !is_stale && full == admission.own() => known,
@@ -186,11 +180,7 @@ struct InMemory {
 
 impl InMemory {
     fn new(groups: &Groups) -> InMemory {
-        InMemory {
-            updates: groups.updates(),
-            of_groups: BTreeMap::new(),
-            bytes: 0,
-        }
+        InMemory { updates: groups.updates(), of_groups: BTreeMap::new(), bytes: 0 }
     }
 
     async fn bytes(&mut self, groups: &Groups) -> u64 {

@@ -33,10 +33,7 @@ pub(super) fn allowed(mut clocks: Vec<Millis>, nodes: usize) -> Option<Allowed> 
 impl Allowed {
     /// This range, `ms` milliseconds later.
     pub(super) fn later(self, ms: u64) -> Allowed {
-        Allowed {
-            earliest: self.earliest.after(Millis(ms)),
-            latest: self.latest.after(Millis(ms)),
-        }
+        Allowed { earliest: self.earliest.after(Millis(ms)), latest: self.latest.after(Millis(ms)) }
     }
 
     /// The overlap of two ranges, if any.
@@ -104,21 +101,11 @@ mod tests {
                 continue;
             };
             decided += 1;
-            let spread = if all_heard && !voters.is_multiple_of(2) {
-                0
-            } else {
-                SPREAD_MS_MAX
-            };
-            assert!(
-                earliest + spread >= slowest,
-                "{all:?} of {voters} allow {earliest}"
-            );
+            let spread = if all_heard && !voters.is_multiple_of(2) { 0 } else { SPREAD_MS_MAX };
+            assert!(earliest + spread >= slowest, "{all:?} of {voters} allow {earliest}");
             assert!(latest <= fastest + spread, "{all:?} of {voters} allow {latest}");
         }
-        assert!(
-            decided > 50_000 && open > 1_000,
-            "{decided} decided, {open} left open"
-        );
+        assert!(decided > 50_000 && open > 1_000, "{decided} decided, {open} left open");
     }
 
     #[test]
@@ -132,10 +119,7 @@ mod tests {
         assert_eq!(of(&[0, NOW, NOW + 5], 3), Some((NOW, NOW)));
         assert_eq!(of(&[NOW, NOW + YEAR], 2), None);
         assert_eq!(of(&[NOW, NOW, NOW + YEAR, NOW + YEAR], 4), None);
-        assert_eq!(
-            of(&[NOW, NOW + 1, NOW + 2, NOW + YEAR], 4),
-            Some((NOW + 1, NOW + 2))
-        );
+        assert_eq!(of(&[NOW, NOW + 1, NOW + 2, NOW + YEAR], 4), Some((NOW + 1, NOW + 2)));
         assert_eq!(of(&[NOW, NOW + YEAR, NOW + YEAR], 5), None);
     }
 

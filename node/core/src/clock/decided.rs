@@ -62,8 +62,5 @@ impl Decided {
 
 /// The clocks that are known at a moment.
 fn showed(readings: &[Reading], moment: Instant) -> Vec<Millis> {
-    readings
-        .iter()
-        .filter_map(|reading| reading.showed(moment))
-        .collect()
+    readings.iter().filter_map(|reading| reading.showed(moment)).collect()
 }

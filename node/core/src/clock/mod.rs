@@ -91,8 +91,7 @@ pub struct ClockStatus {
 impl ClockStatus {
     /// Whether the node's own clock is not used.
     pub(crate) fn is_off(&self) -> bool {
-        self.offset_ms
-            .is_some_and(|offset| offset.unsigned_abs() > OFFSET_MS_MAX)
+        self.offset_ms.is_some_and(|offset| offset.unsigned_abs() > OFFSET_MS_MAX)
     }
 }
 
@@ -192,9 +191,7 @@ impl AgreedClock {
         if alone && state.decided.is_some_and(off) {
             return;
         }
-        let readings = telling
-            .iter()
-            .filter_map(|node| state.reading(*node, self.me, now));
+        let readings = telling.iter().filter_map(|node| state.reading(*node, self.me, now));
         let readings: Vec<Reading> = readings.collect();
         if let Some(decided) = Decided::by(&readings, telling.len(), state.decided) {
             state.decided = Some(decided);

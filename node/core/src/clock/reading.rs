@@ -82,11 +82,7 @@ impl Reading {
         };
         let is_better = earlier.is_fresh(self.at) && earlier.error * 2 < self.error;
         let value = if is_better { earlier } else { self };
-        Reading {
-            since: earlier.since,
-            until: self.until,
-            ..value
-        }
+        Reading { since: earlier.since, until: self.until, ..value }
     }
 
     fn agrees(&self, earlier: &Reading) -> bool {
@@ -142,16 +138,10 @@ mod tests {
         let begin = Instant::now();
         let known = |seen: Reading, ms| seen.showed(at(begin, ms)).map(|clock| clock.0);
         let first = reading(begin, 0, 10, 5_000);
-        assert_eq!(
-            (known(first, 0), known(first, 5), known(first, 10)),
-            (None, None, None)
-        );
+        assert_eq!((known(first, 0), known(first, 5), known(first, 10)), (None, None, None));
         let second = reading(begin, 500, 520, 5_505).after(Some(first));
         assert_eq!((known(second, 9), known(second, 501)), (None, None));
-        assert_eq!(
-            (known(second, 10), known(second, 500)),
-            (Some(5_005), Some(5_495))
-        );
+        assert_eq!((known(second, 10), known(second, 500)), (Some(5_005), Some(5_495)));
         // It was set, or not heard for long.
         let set = reading(begin, 1_000, 1_000, 9_000).after(Some(second));
         assert_eq!((known(set, 500), known(set, 1_000)), (None, Some(9_000)));

@@ -91,10 +91,7 @@ mod tests {
                 110..120 => None,
                 _ => Some(0),
             };
-            let standing = ClockStatus {
-                offset_ms,
-                agreed: true,
-            };
+            let standing = ClockStatus { offset_ms, agreed: true };
             if let Some(trouble) = report.due(standing, begin + Duration::from_secs(second)) {
                 said.push((second, trouble));
             }

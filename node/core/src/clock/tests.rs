@@ -28,10 +28,7 @@ struct Case {
 
 impl Case {
     fn new(voters: u64, base: u64) -> Case {
-        let wall = Arc::new(Wall {
-            began: Instant::now(),
-            base: AtomicU64::new(base),
-        });
+        let wall = Arc::new(Wall { began: Instant::now(), base: AtomicU64::new(base) });
         Case {
             clock: AgreedClock::new(wall.clone(), NodeId(1)),
             wall,
@@ -84,9 +81,7 @@ async fn a_jump_of_the_own_clock_is_rejected_at_once() {
     for jump in [YEAR as i64, -(YEAR as i64), 1_500, -1_500] {
         let case = Case::new(3, NOW);
         case.hears(&[0, 0]);
-        case.wall
-            .base
-            .store(NOW.saturating_add_signed(jump), Ordering::Relaxed);
+        case.wall.base.store(NOW.saturating_add_signed(jump), Ordering::Relaxed);
         assert_eq!(case.off(), Some(0), "before anybody is asked again");
         pass(1).await;
         case.hears(&[0, 0]);

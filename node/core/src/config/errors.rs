@@ -16,12 +16,9 @@ impl Display for BadSettings {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.0.as_slice() {
             [mistake] => f.write_str(mistake),
-            mistakes => write!(
-                f,
-                "{} settings are invalid:\n  {}",
-                mistakes.len(),
-                mistakes.join("\n  ")
-            ),
+            mistakes => {
+                write!(f, "{} settings are invalid:\n  {}", mistakes.len(), mistakes.join("\n  "))
+            }
         }
     }
 }
@@ -55,20 +52,14 @@ impl ConfigErrors {
         range: RangeInclusive<T>,
     ) -> T {
         self.ensure(range.contains(&value), || {
-            format!(
-                "{flag} must be from {} to {}, not {value}",
-                range.start(),
-                range.end()
-            )
+            format!("{flag} must be from {} to {}, not {value}", range.start(), range.end())
         });
         value
     }
 
     /// Checks the lower bound of a number.
     pub fn at_least<T: PartialOrd + Display>(&mut self, flag: &str, value: T, least: T) -> T {
-        self.ensure(value >= least, || {
-            format!("{flag} must be at least {least}, not {value}")
-        });
+        self.ensure(value >= least, || format!("{flag} must be at least {least}, not {value}"));
         value
     }
 
@@ -84,11 +75,7 @@ impl ConfigErrors {
     /// # Errors
     /// If any error was recorded.
     pub fn end(self) -> Result<(), BadSettings> {
-        if self.0.is_empty() {
-            Ok(())
-        } else {
-            Err(BadSettings(self.0))
-        }
+        if self.0.is_empty() { Ok(()) } else { Err(BadSettings(self.0)) }
     }
 }
 
@@ -140,16 +127,9 @@ mod tests {
         for good in ["host:1", "127.0.0.1:65535", "[::1]:4567", "0.0.0.0:4566"] {
             assert!(host_and_port(good).is_ok(), "{good}");
         }
-        for bad in [
-            "host",
-            "host:",
-            ":4567",
-            "host:0",
-            "host:65536",
-            "::1:4567",
-            "http://host:1",
-            "a b:1",
-        ] {
+        for bad in
+            ["host", "host:", ":4567", "host:0", "host:65536", "::1:4567", "http://host:1", "a b:1"]
+        {
             assert!(host_and_port(bad).is_err(), "{bad}");
         }
     }

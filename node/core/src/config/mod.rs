@@ -195,11 +195,7 @@ pub struct Saturation {
 
 impl Default for Saturation {
     fn default() -> Saturation {
-        Saturation {
-            percent: 80,
-            span: Duration::from_secs(10),
-            rest: Duration::from_secs(60),
-        }
+        Saturation { percent: 80, span: Duration::from_secs(10), rest: Duration::from_secs(60) }
     }
 }
 
@@ -245,9 +241,7 @@ const DESCRIPTORS_RESERVED: usize = 512;
 impl Limits {
     /// Lowers the connection limit to fit the available file descriptors. Returns whether it did.
     pub fn fit_descriptors(&mut self, descriptors: usize) -> bool {
-        let left = descriptors
-            .saturating_sub(DESCRIPTORS_RESERVED)
-            .max(descriptors / 2);
+        let left = descriptors.saturating_sub(DESCRIPTORS_RESERVED).max(descriptors / 2);
         let is_lower = left < self.connections;
         self.connections = self.connections.min(left);
         is_lower

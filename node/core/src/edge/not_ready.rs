@@ -20,10 +20,7 @@ use crate::service::{Registry, random_id};
 pub async fn reject(env: &Env, registry: &Arc<dyn Registry>, port: &Port, origins: &Origins) {
     let end = CancellationToken::new();
     let _end_with_this_future = end.clone().drop_guard();
-    let stop = Stop {
-        drain: end.clone(),
-        end,
-    };
+    let stop = Stop { drain: end.clone(), end };
     let service = || {
         let (env, registry, origins) = (env.clone(), registry.clone(), origins.clone());
         move |request| std::future::ready(answer(&env, &*registry, &origins, request))
@@ -40,11 +37,8 @@ pub fn answer(
 ) -> Response<Body> {
     let request_id = random_id(env).to_string();
     let (head, body) = request.into_parts();
-    let unavailable = || {
-        registry
-            .framing_of(&head)
-            .fail(&error::service_unavailable(), &request_id)
-    };
+    let unavailable =
+        || registry.framing_of(&head).fail(&error::service_unavailable(), &request_id);
     let mut response = cors::preflight(&head, &request_id).unwrap_or_else(unavailable);
     early::close(&mut response, head.version);
     early::drain(body);

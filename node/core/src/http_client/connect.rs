@@ -50,18 +50,11 @@ pub struct Identity {
 
 impl Connect {
     pub(super) fn new(net: Arc<dyn Net>, allows_private: bool, options: Tls) -> Connect {
-        Connect {
-            net,
-            allows_private,
-            options: Arc::new(options),
-            tls: Arc::default(),
-        }
+        Connect { net, allows_private, options: Arc::new(options), tls: Arc::default() }
     }
 
     async fn connect(self, url: Uri) -> io::Result<Link> {
-        let host = url
-            .host()
-            .ok_or_else(|| io::Error::other("the URL has no host"))?;
+        let host = url.host().ok_or_else(|| io::Error::other("the URL has no host"))?;
         let is_https = url.scheme_str() == Some("https");
         let port = url.port_u16().unwrap_or(if is_https { 443 } else { 80 });
         let stream = self.connect_to(&format!("{host}:{port}")).await?;

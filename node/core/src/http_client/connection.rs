@@ -65,8 +65,5 @@ pub async fn get(
     let request = request.body(Bytes::new())?;
     let mut connection = Connection::open(stream).await?;
     let (head, body) = connection.send(request).await?.into_parts();
-    Ok(Response::from_parts(
-        head,
-        read_body(body, RESPONSE_BYTES_MAX).await?,
-    ))
+    Ok(Response::from_parts(head, read_body(body, RESPONSE_BYTES_MAX).await?))
 }

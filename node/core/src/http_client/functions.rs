@@ -164,10 +164,7 @@ mod tests {
         assert_eq!(functions.url(&arn("one")).unwrap(), "http://one:9000/a/path");
         let other = "http://all:3001/2015-03-31/functions/other/invocations";
         assert_eq!(functions.url(&arn("other")).unwrap(), other);
-        assert_eq!(
-            functions.url(&arn("other:7")),
-            Some(format!("{other}?Qualifier=7"))
-        );
+        assert_eq!(functions.url(&arn("other:7")), Some(format!("{other}?Qualifier=7")));
 
         let mut functions = Functions::default();
         functions.add_endpoint("http://all/?a=b").unwrap();

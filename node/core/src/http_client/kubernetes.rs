@@ -56,20 +56,14 @@ impl ApiServer {
         Ok(ApiServer::new(
             env,
             &variable("KUBERNETES_SERVICE_HOST")?,
-            port.parse()
-                .context("KUBERNETES_SERVICE_PORT is not a valid port")?,
+            port.parse().context("KUBERNETES_SERVICE_PORT is not a valid port")?,
             Path::new(SERVICE_ACCOUNT),
         ))
     }
 
     /// The API server at this host and port, with the service account in `directory`.
     pub fn new(env: &Env, host: &str, port: u16, directory: &Path) -> ApiServer {
-        ApiServer {
-            env: env.clone(),
-            host: host.to_owned(),
-            port,
-            directory: directory.to_owned(),
-        }
+        ApiServer { env: env.clone(), host: host.to_owned(), port, directory: directory.to_owned() }
     }
 
     /// The namespace of this pod.
@@ -92,8 +86,7 @@ impl ApiServer {
             }
             anyhow::Ok(Some(serde_json::from_slice(&accepted(answer)?)?))
         };
-        got.await
-            .with_context(|| format!("cannot get {path} from the API server"))
+        got.await.with_context(|| format!("cannot get {path} from the API server"))
     }
 
     /// Applies a JSON merge patch (RFC 7386) to the object at `path`. Returns `false` if the patch
@@ -166,10 +159,7 @@ impl ApiServer {
         let stream = tls.connect(name, self.env.net.connect(&host).await?).await?;
         let mut connection = Connection::open(stream).await?;
         let (head, body) = connection.send(request).await?.into_parts();
-        Ok(Response::from_parts(
-            head,
-            read_body(body, OBJECT_BYTES_MAX).await?,
-        ))
+        Ok(Response::from_parts(head, read_body(body, OBJECT_BYTES_MAX).await?))
     }
 
     fn trust(&self) -> anyhow::Result<ClientConfig> {

@@ -67,10 +67,7 @@ pub struct AnswerLimits {
 }
 
 impl AnswerLimits {
-    const USUAL: AnswerLimits = AnswerLimits {
-        timeout: TIMEOUT,
-        bytes_max: ANSWER_BYTES_MAX,
-    };
+    const USUAL: AnswerLimits = AnswerLimits { timeout: TIMEOUT, bytes_max: ANSWER_BYTES_MAX };
 }
 
 impl Client {
@@ -82,21 +79,14 @@ impl Client {
 
     /// A client for HTTP/2-only services at any address, with an optional client certificate.
     pub fn http2(net: Arc<dyn Net>, identity: Option<Identity>) -> Client {
-        let tls = Tls {
-            http2: true,
-            identity,
-            roots: None,
-        };
+        let tls = Tls { http2: true, identity, roots: None };
         let connect = Connect::new(net, true, tls);
         Client(pool().http2_only(true).build(connect))
     }
 
     /// A client for HTTP/1.1 at any address. It trusts `roots`, or else the machine's CAs.
     pub fn trusting(net: Arc<dyn Net>, roots: Option<RootCertStore>) -> Client {
-        let tls = Tls {
-            roots,
-            ..Tls::default()
-        };
+        let tls = Tls { roots, ..Tls::default() };
         Client(pool().build(Connect::new(net, true, tls)))
     }
 
@@ -150,9 +140,7 @@ impl Client {
     ) -> Result<Answer, String> {
         let uri = parse(url)?;
         let limits = AnswerLimits::USUAL;
-        let answer = self
-            .send(uri.clone(), headers.clone(), None, body.clone(), limits)
-            .await?;
+        let answer = self.send(uri.clone(), headers.clone(), None, body.clone(), limits).await?;
         let is_challenge = answer.status == StatusCode::UNAUTHORIZED;
         let Some(credentials) = Credentials::of(&uri).filter(|_| is_challenge) else {
             return Ok(answer);
@@ -220,8 +208,7 @@ pub fn is_http(url: &str) -> bool {
 }
 
 fn parse(url: &str) -> Result<Uri, String> {
-    url.parse()
-        .map_err(|error| format!("the URL is malformed: {error}"))
+    url.parse().map_err(|error| format!("the URL is malformed: {error}"))
 }
 
 fn pool() -> Builder {

@@ -34,10 +34,7 @@ impl StreamingClient {
     pub fn send(&self, request: Request<Body>) -> BoxFuture<'_, Result<Response<Body>, String>> {
         Box::pin(async move {
             let response = self.0.request(request).await.map_err(|error| reason(&error))?;
-            Ok(
-                response
-                    .map(|body| Body::Stream(Box::pin(futures::stream::try_unfold(body, next)))),
-            )
+            Ok(response.map(|body| Body::Stream(Box::pin(futures::stream::try_unfold(body, next)))))
         })
     }
 }

@@ -45,9 +45,7 @@ impl Gauges {
             true => self.current.remove(resource),
             false => self.current.insert(resource.clone(), readings),
         };
-        self.before
-            .entry(resource.clone())
-            .or_insert(before.unwrap_or_default());
+        self.before.entry(resource.clone()).or_insert(before.unwrap_or_default());
     }
 
     /// Whether no gauge has a value.

@@ -34,11 +34,7 @@ pub struct Namespace {
 impl Namespace {
     /// A metric with one of CloudWatch's units, such as `Seconds`.
     pub const fn metric(&'static self, name: &'static str, unit: &'static str) -> Metric {
-        Metric {
-            name,
-            unit,
-            namespace: self,
-        }
+        Metric { name, unit, namespace: self }
     }
 
     /// A metric with the unit `Count`.
@@ -106,12 +102,7 @@ impl Tally {
 
 impl From<u64> for Tally {
     fn from(value: u64) -> Tally {
-        Tally {
-            count: 1,
-            sum: value,
-            min: value,
-            max: value,
-        }
+        Tally { count: 1, sum: value, min: value, max: value }
     }
 }
 
@@ -128,9 +119,7 @@ impl Events {
     /// Adds values of a part of the resource.
     pub fn add_to(&mut self, part: Part, metric: Metric, values: Tally) {
         let entry = self.0.entry((part, metric));
-        entry
-            .and_modify(|tally| *tally = tally.plus(values))
-            .or_insert(values);
+        entry.and_modify(|tally| *tally = tally.plus(values)).or_insert(values);
     }
 }
 
@@ -170,10 +159,7 @@ struct Stripe(Mutex<BTreeMap<ResourceKey, Events>>);
 impl Meters {
     /// Meters that record events.
     pub fn enabled() -> Meters {
-        Meters {
-            stripes: (0..STRIPES).map(|_| Stripe::default()).collect(),
-            last: Arc::default(),
-        }
+        Meters { stripes: (0..STRIPES).map(|_| Stripe::default()).collect(), last: Arc::default() }
     }
 
     /// Records events of a resource. Only a thread's first event of a series after a flush

@@ -1,9 +1,6 @@
 use super::*;
 
-const QUEUES: Namespace = Namespace {
-    name: "AWS/SQS",
-    dimension: "QueueName",
-};
+const QUEUES: Namespace = Namespace { name: "AWS/SQS", dimension: "QueueName" };
 const SIZE: Metric = QUEUES.bytes("Size");
 
 #[tokio::test]
@@ -40,13 +37,7 @@ async fn only_changes_of_gauges_are_passed_on() {
 #[tokio::test(start_paused = true)]
 async fn a_rate_outlasts_a_flush_and_then_fades() {
     let (meters, key) = (Meters::enabled(), ResourceKey::default());
-    let rate = || {
-        Some(
-            meters.rates(|_| true).get(&key)?[&(Part::Whole, "Size")]
-                .sum
-                .round(),
-        )
-    };
+    let rate = || Some(meters.rates(|_| true).get(&key)?[&(Part::Whole, "Size")].sum.round());
     let pass = |seconds| tokio::time::advance(std::time::Duration::from_secs(seconds));
     meters.record(Some(&key), |events| events.add(SIZE, 1_000));
     assert_eq!(rate(), Some(100.0));

@@ -80,10 +80,7 @@ impl From<std::time::Duration> for Number {
 impl Page {
     /// Creates a page for these metrics, with no values.
     pub fn new(declarations: &'static [&'static Declaration]) -> Page {
-        Page {
-            declarations,
-            samples: BTreeMap::new(),
-        }
+        Page { declarations, samples: BTreeMap::new() }
     }
 
     /// Adds a value of a counter.
@@ -123,9 +120,7 @@ impl Page {
             bound => shown(bound),
         };
         let buckets = counted.buckets.iter();
-        let buckets = buckets
-            .map(|(greatest, count)| (bound(*greatest), *count))
-            .collect();
+        let buckets = buckets.map(|(greatest, count)| (bound(*greatest), *count)).collect();
         let value = Value::Histogram(shown(counted.sum), buckets);
         self.add(&metric.declaration, labels, value);
     }
@@ -248,11 +243,7 @@ mod tests {
         let mut page = Page::new(SOME);
         page.counter(&REQUESTS, ["SendMessage".into(), "200".into(), "".into()], 3_u64);
         page.gauge(&READY, [], true);
-        page.gauge(
-            &QUEUE_VISIBLE,
-            ["0".into(), "r".into(), "a\"b\\c\n".into()],
-            5_u64,
-        );
+        page.gauge(&QUEUE_VISIBLE, ["0".into(), "r".into(), "a\"b\\c\n".into()], 5_u64);
         let counted = HistogramSnapshot {
             buckets: vec![(1_000_000, 2), (2_000_000, 0), (u64::MAX, 1)],
             sum: 3_500_000_000,

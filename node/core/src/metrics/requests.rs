@@ -94,11 +94,7 @@ impl Requests {
     fn new_operation(&self, name: &'static str) -> Arc<Operation> {
         let mut operations = self.operations.write();
         let is_known = operations.contains_key(name);
-        let name = if is_known || operations.len() < KINDS_MAX {
-            name
-        } else {
-            OTHER
-        };
+        let name = if is_known || operations.len() < KINDS_MAX { name } else { OTHER };
         operations.entry(name).or_default().clone()
     }
 
@@ -126,11 +122,7 @@ impl Requests {
             for ((status, code), count) in operation.others.lock().iter() {
                 answered(*status, code, *count);
             }
-            page.histogram(
-                &REQUEST_DURATION,
-                [(*name).into()],
-                &operation.durations.counted(),
-            );
+            page.histogram(&REQUEST_DURATION, [(*name).into()], &operation.durations.counted());
         }
         page.histogram(&RECEIVE_WAIT, [], &self.waits.counted());
         page.counter(&REQUESTS_REJECTED, [], self.rejected.load(Ordering::Relaxed));
@@ -146,11 +138,7 @@ impl Operation {
     fn count_other(&self, status: u16, code: &'static str) {
         let mut others = self.others.lock();
         let is_known = others.contains_key(&(status, code));
-        let kind = if is_known || others.len() < KINDS_MAX {
-            (status, code)
-        } else {
-            (0, OTHER)
-        };
+        let kind = if is_known || others.len() < KINDS_MAX { (status, code) } else { (0, OTHER) };
         *others.entry(kind).or_default() += 1;
     }
 }
@@ -188,13 +176,7 @@ mod tests {
         for _ in 0..3 {
             requests.answered("SendMessage", 200, None, WORK, Duration::ZERO);
         }
-        requests.answered(
-            "SendMessage",
-            400,
-            Some("QueueDoesNotExist"),
-            WORK,
-            Duration::ZERO,
-        );
+        requests.answered("SendMessage", 400, Some("QueueDoesNotExist"), WORK, Duration::ZERO);
         requests.answered("Unknown", 400, Some("InvalidAction"), WORK, Duration::ZERO);
         assert_eq!(
             page(&requests).lines(&REQUESTS),
@@ -237,11 +219,7 @@ mod tests {
         assert!(requests.operations.read().len() <= KINDS_MAX + 1);
         let lines = page(&requests).lines(&REQUESTS);
         assert!(lines.len() < 3 * KINDS_MAX, "{}", lines.len());
-        assert!(
-            lines
-                .iter()
-                .any(|line| line.starts_with("{operation=\"Other\",status=\"200\""))
-        );
+        assert!(lines.iter().any(|line| line.starts_with("{operation=\"Other\",status=\"200\"")));
     }
 
     #[test]

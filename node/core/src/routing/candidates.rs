@@ -97,10 +97,7 @@ fn chosen(living: &[LiveNodes], replicas: u32) -> Vec<u64> {
     let answer = living.iter().filter(|l| !l.drains && l.ago < ANSWERS).count();
     let best = living.iter().take(answer.max(replicas as usize));
     let needs_all = best.clone().filter(|l| l.has_room).count() < replicas.max(1) as usize;
-    let mut chosen: Vec<u64> = best
-        .filter(|l| l.has_room || needs_all)
-        .map(|l| l.node.0)
-        .collect();
+    let mut chosen: Vec<u64> = best.filter(|l| l.has_room || needs_all).map(|l| l.node.0).collect();
     chosen.sort_unstable();
     chosen
 }
@@ -146,12 +143,8 @@ mod tests {
 
     #[test]
     fn who_drains_is_taken_only_where_others_do_not_suffice() {
-        let mut living = [
-            there(true, 0, 1),
-            there(false, 90, 2),
-            there(true, 10, 3),
-            there(false, 70, 4),
-        ];
+        let mut living =
+            [there(true, 0, 1), there(false, 90, 2), there(true, 10, 3), there(false, 70, 4)];
         living.sort_unstable();
         assert_eq!(chosen(&living, 1), [2, 4]);
         assert_eq!(chosen(&living, 2), [2, 4]);
@@ -160,22 +153,14 @@ mod tests {
 
     #[test]
     fn only_commands_that_place_groups_are_rewritten_and_keep_all_else() {
-        let key = Some(ResourceKey {
-            name: "q".to_owned(),
-            ..ResourceKey::default()
-        });
+        let key = Some(ResourceKey { name: "q".to_owned(), ..ResourceKey::default() });
         let create = CreateResource {
             key: key.clone(),
             partitions: 3,
             candidates: vec![9],
             ..Default::default()
         };
-        let add = AddPartitions {
-            key,
-            seen: 1,
-            wanted: 2,
-            ..Default::default()
-        };
+        let add = AddPartitions { key, seen: 1, wanted: 2, ..Default::default() };
         let living = [there(false, 0, 1), there(false, 0, 3)];
         for op in [CatalogOp::CreateResource(create), CatalogOp::AddPartitions(add)] {
             let (invocation, mut named) = placing(&encoded(op.clone())).unwrap();
@@ -184,23 +169,11 @@ mod tests {
             match (named, op) {
                 (CatalogOp::CreateResource(named), CatalogOp::CreateResource(before)) => {
                     let candidates = vec![1, 3];
-                    assert_eq!(
-                        named,
-                        CreateResource {
-                            candidates,
-                            ..before
-                        }
-                    );
+                    assert_eq!(named, CreateResource { candidates, ..before });
                 }
                 (CatalogOp::AddPartitions(named), CatalogOp::AddPartitions(before)) => {
                     let candidates = vec![1, 3];
-                    assert_eq!(
-                        named,
-                        AddPartitions {
-                            candidates,
-                            ..before
-                        }
-                    );
+                    assert_eq!(named, AddPartitions { candidates, ..before });
                 }
                 other => panic!("another command: {other:?}"),
             }

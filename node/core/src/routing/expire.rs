@@ -20,10 +20,7 @@ pub(crate) async fn tick(group: &Group) -> bool {
         replica.read(|machine| machine.as_queue().map_or(0, Queue::timed_events))
     };
     let before = brought();
-    let command = QueueCommand {
-        invocation: Bytes::new(),
-        op: Some(QueueOp::Expire(Expire {})),
-    };
+    let command = QueueCommand { invocation: Bytes::new(), op: Some(QueueOp::Expire(Expire {})) };
     let proposed = group.propose(command.encode_to_vec().into());
     let answered = tokio::time::timeout(TICK_TIMEOUT, proposed).await;
     matches!(answered, Ok(Ok(_))) && brought() > before

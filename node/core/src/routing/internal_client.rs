@@ -59,13 +59,8 @@ impl InternalClient {
         invocation: Bytes,
         op: QueueOp,
     ) -> Result<(), RouteError> {
-        let command = QueueCommand {
-            invocation,
-            op: Some(op),
-        };
-        self.partition(group, command.encode_to_vec().into())
-            .await
-            .map(drop)
+        let command = QueueCommand { invocation, op: Some(op) };
+        self.partition(group, command.encode_to_vec().into()).await.map(drop)
     }
 
     /// Reads subscriptions of a topic.
@@ -171,12 +166,7 @@ impl InternalClient {
         bytes: Bytes,
         wait: Option<Duration>,
     ) -> Result<VideoReply, RouteError> {
-        let command = Command {
-            group,
-            replicas: self.replicas(group),
-            bytes,
-            receive: wait,
-        };
+        let command = Command { group, replicas: self.replicas(group), bytes, receive: wait };
         let reply = self.router.command(command).await?;
         reply.into_message().ok_or(RouteError::Unavailable(group))
     }
@@ -186,10 +176,7 @@ impl InternalClient {
     }
 
     fn replicas(&self, group: GroupId) -> Arc<[NodeId]> {
-        self.catalog
-            .read(|c| c.group(group).map(replicas))
-            .unwrap_or_default()
-            .into()
+        self.catalog.read(|c| c.group(group).map(replicas)).unwrap_or_default().into()
     }
 
     /// Executes a command on the catalog, which may reject it.
@@ -199,9 +186,7 @@ impl InternalClient {
     pub async fn catalog(&self, op: CatalogOp) -> Result<CatalogAnswer, RouteError> {
         let command = CatalogCommand::new(Bytes::new(), op);
         let nowhere = Arc::from([] as [NodeId; 0]);
-        let reply = self
-            .give(GroupId::CATALOG, nowhere, command.encode_to_vec().into())
-            .await?;
+        let reply = self.give(GroupId::CATALOG, nowhere, command.encode_to_vec().into()).await?;
         let answer = reply.into_message().and_then(|reply: CatalogReply| reply.answer);
         answer.ok_or(RouteError::Unavailable(GroupId::CATALOG))
     }
@@ -212,12 +197,7 @@ impl InternalClient {
         replicas: Arc<[NodeId]>,
         bytes: Bytes,
     ) -> Result<Reply, RouteError> {
-        let command = Command {
-            group,
-            replicas,
-            bytes,
-            receive: None,
-        };
+        let command = Command { group, replicas, bytes, receive: None };
         match self.router.command(command).await? {
             reply @ Reply::Answer(_) => Ok(reply),
             Reply::Unintelligible | Reply::Pending(_) => Err(RouteError::Unavailable(group)),

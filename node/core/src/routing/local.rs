@@ -152,10 +152,7 @@ impl Local {
     pub(super) fn kind(&self, id: GroupId) -> Option<MachineKind> {
         match self.groups.get(id) {
             Some(group) => Some(group.kind()),
-            None => self
-                .catalog
-                .get()?
-                .read(|c| c.group(id).map(MachineKind::of_group)),
+            None => self.catalog.get()?.read(|c| c.group(id).map(MachineKind::of_group)),
         }
     }
 
@@ -173,9 +170,7 @@ impl Local {
     pub(super) fn newer_settings(&self, group: &Group) -> Option<Bytes> {
         let catalog = self.catalog.get()?;
         let key = catalog.read(|c| c.group(group.id())?.resource.clone())?;
-        group
-            .replica()
-            .read(|machine| catalog.newer_settings(&key, machine))
+        group.replica().read(|machine| catalog.newer_settings(&key, machine))
     }
 
     /// Executes a command on a parked group. The node that is asked first should become its leader.
@@ -307,10 +302,7 @@ impl Local {
                 }
                 Err(error) => command_reply::Reply::Error(propose_error_to(&error)),
             });
-            pb::CommandReply {
-                waited_us: u64::try_from(waited_us).unwrap_or(u64::MAX),
-                ..reply
-            }
+            pb::CommandReply { waited_us: u64::try_from(waited_us).unwrap_or(u64::MAX), ..reply }
         }
         .boxed()
     }
@@ -324,10 +316,7 @@ async fn to_catalog(catalog: Arc<Group>, command: Bytes) -> Result<Done, Propose
 }
 
 fn reply_of(reply: command_reply::Reply) -> pb::CommandReply {
-    pb::CommandReply {
-        reply: Some(reply),
-        waited_us: 0,
-    }
+    pb::CommandReply { reply: Some(reply), waited_us: 0 }
 }
 
 /// Answers a command that only reads items. `None` if it does more, or if this leader has no lease

@@ -66,11 +66,7 @@ struct Waiter {
 impl Polls {
     /// Creates an empty set that allows at most `max` waiters.
     pub fn new(max: usize) -> Arc<Polls> {
-        Arc::new(Polls {
-            max,
-            waiting: AtomicUsize::new(0),
-            partitions: Mutex::default(),
-        })
+        Arc::new(Polls { max, waiting: AtomicUsize::new(0), partitions: Mutex::default() })
     }
 
     /// How many receives are waiting on this node.
@@ -110,10 +106,8 @@ impl Polls {
         waited: &mut Duration,
     ) -> Result<Reply, ProposeError> {
         let deadline = Instant::now() + wait;
-        let Ok(QueueCommand {
-            invocation,
-            op: Some(QueueOp::Receive(receive)),
-        }) = QueueCommand::decode(command.clone())
+        let Ok(QueueCommand { invocation, op: Some(QueueOp::Receive(receive)) }) =
+            QueueCommand::decode(command.clone())
         else {
             // Leave the answer to the state machine.
             return group.propose(command).await;
@@ -231,11 +225,7 @@ impl Polls {
                     !queue.is_fifo() && queue.is_full(now) && queue.has_visible(now)
                 })
             });
-        if rejects {
-            rejected(Outcome::TooManyInFlight)
-        } else {
-            nothing()
-        }
+        if rejects { rejected(Outcome::TooManyInFlight) } else { nothing() }
     }
 
     /// Waits until there seems to be a message, which gives the receive its turn, or for another
@@ -349,25 +339,17 @@ impl Polls {
     pub(super) fn place(self: &Arc<Self>) -> Result<Place, ProposeError> {
         let taken = self.waiting.fetch_add(1, Ordering::Relaxed);
         let place = Place(self.clone());
-        if taken >= self.max {
-            Err(ProposeError::Busy)
-        } else {
-            Ok(place)
-        }
+        if taken >= self.max { Err(ProposeError::Busy) } else { Ok(place) }
     }
 }
 
 /// The reply to a receive that finds nothing.
 pub(super) fn nothing() -> Reply {
-    Reply::of(QueueReply {
-        answer: Some(QueueAnswer::Received(Received::default())),
-    })
+    Reply::of(QueueReply { answer: Some(QueueAnswer::Received(Received::default())) })
 }
 
 fn rejected(outcome: Outcome) -> Reply {
-    Reply::of(QueueReply {
-        answer: Some(QueueAnswer::Rejected(outcome.into())),
-    })
+    Reply::of(QueueReply { answer: Some(QueueAnswer::Rejected(outcome.into())) })
 }
 
 /// A receive that got nothing counts as use if the partition has invisible messages. If it were
@@ -379,15 +361,11 @@ fn keep_open_for_messages(group: &Group) {
 }
 
 fn outbox_count(group: &Group) -> u64 {
-    group
-        .replica()
-        .read(|machine| machine.as_queue().map_or(0, Queue::outbox_count))
+    group.replica().read(|machine| machine.as_queue().map_or(0, Queue::outbox_count))
 }
 
 fn partitions_of(group: &Group) -> u32 {
-    group
-        .replica()
-        .read(|machine| machine.as_queue().map_or(0, Queue::partitions))
+    group.replica().read(|machine| machine.as_queue().map_or(0, Queue::partitions))
 }
 
 fn knows_attempt(group: &Group, receive: &Receive) -> bool {

@@ -53,9 +53,7 @@ impl Local {
             return done;
         }
         let before = begun.elapsed();
-        let done = self
-            .receive_asleep(id, command, wait.saturating_sub(before))
-            .await?;
+        let done = self.receive_asleep(id, command, wait.saturating_sub(before)).await?;
         Ok(done.after(before))
     }
 
@@ -69,10 +67,7 @@ impl Local {
         let received = async move {
             let begun = Instant::now();
             if self.stays_asleep(id, wait).await? {
-                return Ok(Done {
-                    reply: nothing(),
-                    waited: begun.elapsed(),
-                });
+                return Ok(Done { reply: nothing(), waited: begun.elapsed() });
             }
             let before = begun.elapsed();
             let left = Some(wait.saturating_sub(before));

@@ -106,9 +106,7 @@ impl OfShard {
         let now = Instant::now();
         let others = &mut self.subscriptions;
         others.retain(|(_, heard)| *heard + FORGOTTEN_AFTER > now);
-        let known = others
-            .iter()
-            .position(|(known, _)| known.consumer == new.consumer);
+        let known = others.iter().position(|(known, _)| known.consumer == new.consumer);
         let known = known.map(|place| others.swap_remove(place));
         if let Some((known, heard)) = known
             && known.id != new.id
@@ -148,27 +146,15 @@ mod tests {
     const SHARD: GroupId = GroupId(7);
 
     fn limited() -> ReadRecords {
-        ReadRecords {
-            records_max: 1,
-            is_limited: true,
-            ..ReadRecords::default()
-        }
+        ReadRecords { records_max: 1, is_limited: true, ..ReadRecords::default() }
     }
 
     fn of(consumer: u64, id: u64, began_ms: u64) -> Subscription {
-        Subscription {
-            consumer,
-            began_ms,
-            id,
-            has_ended: false,
-        }
+        Subscription { consumer, began_ms, id, has_ended: false }
     }
 
     fn admit(readers: &Readers, subscription: Subscription) -> Result<(), ShardRejection> {
-        let question = ReadRecords {
-            subscription: Some(subscription),
-            ..ReadRecords::default()
-        };
+        let question = ReadRecords { subscription: Some(subscription), ..ReadRecords::default() };
         readers.admit(SHARD, &question)
     }
 
@@ -190,10 +176,7 @@ mod tests {
     async fn after_a_long_answer_the_next_calls_wait() {
         let readers = Readers::default();
         let long = Records {
-            records: vec![Record {
-                data: vec![0; 10 << 20].into(),
-                ..Record::default()
-            }],
+            records: vec![Record { data: vec![0; 10 << 20].into(), ..Record::default() }],
             ..Records::default()
         };
         assert_eq!(readers.admit(SHARD, &limited()), Ok(()));
@@ -210,23 +193,12 @@ mod tests {
         let (first, second) = (of(1, 10, 1_000), of(1, 11, 6_000));
         assert_eq!(admit(&readers, first), Ok(()));
         assert_eq!(admit(&readers, of(2, 20, 1_000)), Ok(()), "another consumer");
-        assert_eq!(
-            admit(&readers, of(1, 12, 5_999)),
-            Err(ShardRejection::Subscribed),
-            "too early"
-        );
+        assert_eq!(admit(&readers, of(1, 12, 5_999)), Err(ShardRejection::Subscribed), "too early");
         assert_eq!(admit(&readers, first), Ok(()));
         assert_eq!(admit(&readers, second), Ok(()));
-        assert_eq!(
-            admit(&readers, first),
-            Err(ShardRejection::Subscribed),
-            "taken over"
-        );
+        assert_eq!(admit(&readers, first), Err(ShardRejection::Subscribed), "taken over");
         // An ended subscription blocks no other. To end one that was replaced changes nothing.
-        let ended = |subscription| Subscription {
-            has_ended: true,
-            ..subscription
-        };
+        let ended = |subscription| Subscription { has_ended: true, ..subscription };
         assert_eq!(admit(&readers, ended(first)), Ok(()));
         assert_eq!(admit(&readers, of(1, 13, 6_100)), Err(ShardRejection::Subscribed));
         assert_eq!(admit(&readers, ended(second)), Ok(()));

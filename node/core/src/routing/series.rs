@@ -14,9 +14,7 @@ pub(super) async fn query(group: Arc<Group>, command: Bytes) -> Result<Reply, Pr
         group.confirmed().await?;
     }
     let op = SeriesCommand::decode(command).unwrap_or_default().op;
-    let found = group
-        .replica()
-        .read(|m| m.as_series()?.query(op.as_ref()?, group.time(m)));
+    let found = group.replica().read(|m| m.as_series()?.query(op.as_ref()?, group.time(m)));
     let Some(found) = found else {
         return Ok(Reply::Unintelligible);
     };

@@ -41,9 +41,7 @@ impl Local {
             }
             // The reader would pass over records that are still kept. Any command brings settings.
             if local.lacks_longer_retention(&group) == Some(true) {
-                group
-                    .propose(ShardCommand::own(ShardOp::Expire(Expire {})))
-                    .await?;
+                group.propose(ShardCommand::own(ShardOp::Expire(Expire {}))).await?;
             }
             let (records, waited) = read_soon(&group, &question, begun + wait).await?;
             let answer = match local.readers.give(id, &question, &records) {
@@ -67,9 +65,7 @@ impl Local {
 }
 
 fn reply(answer: ShardAnswer) -> Reply {
-    Reply::of(ShardReply {
-        answer: Some(answer),
-    })
+    Reply::of(ShardReply { answer: Some(answer) })
 }
 
 fn operation(command: &Bytes) -> Option<ShardOp> {
@@ -124,11 +120,7 @@ async fn read(group: &Group, question: &ReadRecords) -> Result<Records, ProposeE
             Some((shard.read(question, now), load, buffer.cloned().map(Box::new)))
         });
         let (found, load, buffer) = found.ok_or(ProposeError::Stopped)?;
-        let records = Records {
-            load,
-            buffer,
-            ..group.read_payloads(found).await?
-        };
+        let records = Records { load, buffer, ..group.read_payloads(found).await? };
         // A lease that expired during the read proves nothing.
         if !has_lease || group.leads_with_lease() {
             return Ok(records);

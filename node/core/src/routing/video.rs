@@ -35,9 +35,7 @@ impl Local {
                 group.propose(VideoCommand::encoded(VideoOp::Expire(()))).await?;
             }
             applied.mark_unchanged();
-            let found = group
-                .replica()
-                .read(|m| m.as_video()?.query(op.as_ref()?, group.time(m)));
+            let found = group.replica().read(|m| m.as_video()?.query(op.as_ref()?, group.time(m)));
             // A replica that was closed meanwhile looks empty.
             if !group.leads_with_lease() {
                 group.confirmed().await?;

@@ -57,20 +57,13 @@ impl<'a> Slot<'a> {
                 _ => add(&Arc::as_ptr(identity).addr().to_le_bytes()),
             }
         }
-        Slot {
-            catalog_version,
-            holder,
-            name,
-        }
+        Slot { catalog_version, holder, name }
     }
 }
 
 impl<K> Cache<K> {
     pub(super) fn new() -> Cache<K> {
-        Cache(Mutex::new(Entries {
-            catalog_version: 0,
-            by_name: BTreeMap::new(),
-        }))
+        Cache(Mutex::new(Entries { catalog_version: 0, by_name: BTreeMap::new() }))
     }
 
     /// The key in a slot, if it is younger than `reuse`.
@@ -91,11 +84,8 @@ impl<K> Cache<K> {
             if entries.by_name.len() >= ENTRIES_MAX {
                 entries.by_name.clear();
             }
-            let entry = Entry {
-                key: key.clone(),
-                added: Instant::now(),
-                _holder: slot.holder.cloned(),
-            };
+            let entry =
+                Entry { key: key.clone(), added: Instant::now(), _holder: slot.holder.cloned() };
             entries.by_name.insert(slot.name, entry);
         }
         key

@@ -45,11 +45,7 @@ impl SealingKey {
         header.extend(&key.wrapped);
         let overhead = u16::try_from(header.len() + COUNTER_BYTES + TAG_BYTES).ok()?;
         header[MARKER.len()..PREFIX_BYTES].copy_from_slice(&overhead.to_le_bytes());
-        Some(SealingKey {
-            cipher: cipher(key),
-            header,
-            counter: AtomicU64::new(0),
-        })
+        Some(SealingKey { cipher: cipher(key), header, counter: AtomicU64::new(0) })
     }
 
     /// Encrypts a body into an envelope.
@@ -61,9 +57,7 @@ impl SealingKey {
         sealed.extend_from_slice(&counter);
         sealed.extend_from_slice(body);
         let (header, text) = (Aad::from(&self.header), &mut sealed[start..]);
-        let tag = self
-            .cipher
-            .seal_in_place_separate_tag(nonce(counter), header, text);
+        let tag = self.cipher.seal_in_place_separate_tag(nonce(counter), header, text);
         sealed.extend_from_slice(tag.expect("a body is far smaller than 64 GiB").as_ref());
         sealed.into()
     }
@@ -87,14 +81,7 @@ impl<'a> Envelope<'a> {
         let (counter, text_and_tag) = rest.split_first_chunk()?;
         let (key_arn, rest) = split_arn(header.get(PREFIX_BYTES..)?)?;
         let (resource, wrapped) = split_arn(rest)?;
-        Some(Envelope {
-            header,
-            key_arn,
-            resource,
-            wrapped,
-            counter: *counter,
-            text_and_tag,
-        })
+        Some(Envelope { header, key_arn, resource, wrapped, counter: *counter, text_and_tag })
     }
 
     /// The body, unless the envelope was changed.
@@ -131,10 +118,7 @@ mod tests {
 
     #[test]
     fn only_an_unchanged_envelope_opens() {
-        let data_key = DataKey {
-            plaintext: [7; 32],
-            wrapped: b"wrapped".to_vec(),
-        };
+        let data_key = DataKey { plaintext: [7; 32], wrapped: b"wrapped".to_vec() };
         let key = SealingKey::new("key", "queue", &data_key).unwrap();
         let open = |sealed: &[u8]| Envelope::parse(sealed)?.open(&key.cipher);
         for body in [&b""[..], b"a secret"] {

@@ -43,21 +43,13 @@ pub struct Encryption {
 impl Encryption {
     /// The setting of the resource with this ARN.
     pub fn new(key_id: &str, resource: String, reuse: Option<Duration>) -> Encryption {
-        Encryption {
-            key_id: key_id.to_owned(),
-            resource,
-            reuse: reuse.unwrap_or(REUSE),
-        }
+        Encryption { key_id: key_id.to_owned(), resource, reuse: reuse.unwrap_or(REUSE) }
     }
 
     /// The key and the resource that an envelope was sealed for.
     pub fn of_envelope(sealed: &[u8]) -> Option<Encryption> {
         let envelope = Envelope::parse(sealed)?;
-        Some(Encryption::new(
-            envelope.key_arn,
-            envelope.resource.to_owned(),
-            None,
-        ))
+        Some(Encryption::new(envelope.key_arn, envelope.resource.to_owned(), None))
     }
 }
 
@@ -73,12 +65,7 @@ pub struct Sealer {
 impl Sealer {
     /// Starts without data keys.
     pub fn new(kms: KmsHandle, catalog: Arc<CatalogView>) -> Sealer {
-        Sealer {
-            kms,
-            catalog,
-            sealing: Cache::new(),
-            opening: Cache::new(),
-        }
+        Sealer { kms, catalog, sealing: Cache::new(), opening: Cache::new() }
     }
 
     /// The data key for a requester's bodies. `None` if they stay plain: the resource has no key,
@@ -94,10 +81,8 @@ impl Sealer {
         let Some(encryption) = encryption else {
             return Ok(None);
         };
-        let slot = self.slot(
-            requester,
-            &[encryption.resource.as_bytes(), encryption.key_id.as_bytes()],
-        );
+        let slot =
+            self.slot(requester, &[encryption.resource.as_bytes(), encryption.key_id.as_bytes()]);
         if let Some(key) = self.sealing.get(&slot, encryption.reuse) {
             return Ok(Some(key));
         }
@@ -114,12 +99,7 @@ impl Sealer {
         requester: Option<&'a Requester>,
     ) -> Opener<'a> {
         let reuse = encryption.map_or(REUSE, |encryption| encryption.reuse);
-        Opener {
-            sealer: self,
-            requester,
-            reuse,
-            last: None,
-        }
+        Opener { sealer: self, requester, reuse, last: None }
     }
 
     /// Whether an envelope is under the key that a resource has now.
@@ -137,10 +117,7 @@ impl Sealer {
         let id = &encryption.key_id;
         let owner =
             Arn::parse(&encryption.resource).ok_or_else(|| KeyError::NotFound(id.clone()))?;
-        self.kms
-            .service(id)?
-            .resolve(owner.account, owner.region, id)
-            .await
+        self.kms.service(id)?.resolve(owner.account, owner.region, id).await
     }
 
     async fn generate(
@@ -159,21 +136,15 @@ impl Sealer {
         let key_arn = &self.resolve(encryption).await?;
         let invalid = || KeyError::InvalidCiphertext(key_arn.clone());
         let (service, name) = context_of(&encryption.resource).ok_or_else(invalid)?;
-        let usage = KeyUse {
-            key_arn,
-            requester,
-            service,
-            context: &[(name, &encryption.resource)],
-        };
+        let usage =
+            KeyUse { key_arn, requester, service, context: &[(name, &encryption.resource)] };
         let kms = self.kms.service(key_arn)?;
         let key = kms.generate_data_key(usage).await?;
         // On AWS, SQS and SNS verify a new data key, so their senders need `kms:Decrypt` too.
         if !service.starts_with("kinesis") {
             kms.decrypt(usage, &key.wrapped).await?;
         }
-        SealingKey::new(key_arn, &encryption.resource, &key)
-            .ok_or_else(invalid)
-            .map(Some)
+        SealingKey::new(key_arn, &encryption.resource, &key).ok_or_else(invalid).map(Some)
     }
 }
 
@@ -225,17 +196,8 @@ impl Opener<'_> {
         }
         let invalid = || KeyError::InvalidCiphertext(key_arn.to_owned());
         let (service, name) = context_of(envelope.resource).ok_or_else(invalid)?;
-        let usage = KeyUse {
-            key_arn,
-            requester,
-            service,
-            context: &[(name, envelope.resource)],
-        };
-        let key = sealer
-            .kms
-            .service(key_arn)?
-            .decrypt(usage, envelope.wrapped)
-            .await?;
+        let usage = KeyUse { key_arn, requester, service, context: &[(name, envelope.resource)] };
+        let key = sealer.kms.service(key_arn)?.decrypt(usage, envelope.wrapped).await?;
         Ok(sealer.opening.insert(slot, envelope::cipher(&key)))
     }
 }

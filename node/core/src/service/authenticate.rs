@@ -97,10 +97,7 @@ impl Services {
             // The client may have swapped its key id and its secret.
             event.access_key_id = Some("(hidden: too long for an access key id)");
         }
-        self.backend
-            .access
-            .trail
-            .denied(&event, reason, error.spec().query_code, error.message());
+        self.backend.access.trail.denied(&event, reason, error.spec().query_code, error.message());
         error
     }
 
@@ -140,10 +137,8 @@ impl Services {
         head: &Parts,
     ) -> Result<Arc<Lookup>, ApiError> {
         let (access, catalog) = (&self.backend.access, &self.backend.catalog);
-        let (id, region) = (
-            caller.access_key.as_deref().unwrap_or_default(),
-            caller.region.as_str(),
-        );
+        let (id, region) =
+            (caller.access_key.as_deref().unwrap_or_default(), caller.region.as_str());
         let token = Head::from(head).session_token();
         let stamp = || Stamp {
             catalog_version: catalog.read(Catalog::version),

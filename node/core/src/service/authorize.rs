@@ -76,11 +76,7 @@ impl Request<'_> {
             }
             return Ok(());
         }
-        if self
-            .addressee
-            .data_operations()
-            .contains(&self.call.operation.0.name)
-        {
+        if self.addressee.data_operations().contains(&self.call.operation.0.name) {
             self.checks = Checks::Tentative;
             let is_allowed = check(self).is_ok();
             self.checks = Checks::Final;
@@ -118,9 +114,7 @@ impl Request<'_> {
     /// The policy and tags of any service's resource, if this node knows it.
     pub fn target(&self, arn: Arn<'_>) -> Option<Arc<Target>> {
         let mut services = self.services.all.iter();
-        services
-            .find(|service| service.signing_name() == arn.service)?
-            .target(self.backend, arn)
+        services.find(|service| service.signing_name() == arn.service)?.target(self.backend, arn)
     }
 
     /// [`Request::authorize_arn`] for the input's resource, or for `*` if it has none.
@@ -184,9 +178,7 @@ impl Request<'_> {
         let error = self.call.framing.service.unauthorized(denied.to_string());
         if self.checks == Checks::Final {
             let event = audit_event(&self.call, &self.requester, self.request_id, resource);
-            access
-                .trail
-                .denied(&event, Reason::Policy, "AccessDenied", error.message());
+            access.trail.denied(&event, Reason::Policy, "AccessDenied", error.message());
             if let (Some(call), Mode::Enforce) = (&self.management, access.mode()) {
                 call.note_denial();
             }

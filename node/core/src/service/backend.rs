@@ -67,15 +67,11 @@ impl Backend {
     pub fn with_service<S: Any, T>(&self, read: impl FnOnce(&S) -> T) -> Option<T> {
         let services = self.destinations.services()?;
         let mut all = services.all.iter();
-        all.find_map(|service| (&**service as &dyn Any).downcast_ref())
-            .map(read)
+        all.find_map(|service| (&**service as &dyn Any).downcast_ref()).map(read)
     }
 
     /// A client for commands that are not part of a request.
     pub fn internal(&self) -> InternalClient {
-        InternalClient {
-            catalog: self.catalog.clone(),
-            router: self.router.clone(),
-        }
+        InternalClient { catalog: self.catalog.clone(), router: self.router.clone() }
     }
 }

@@ -35,11 +35,8 @@ pub async fn change<R: Resource>(
             // An empty value removes an attribute.
             changes.entry(name.clone()).or_default();
         }
-        let command = SetAttributes {
-            key: view.record.key.clone(),
-            changes,
-            version: view.record.version,
-        };
+        let command =
+            SetAttributes { key: view.record.key.clone(), changes, version: view.record.version };
         match request.catalog_answer(CatalogOp::SetAttributes(command)).await? {
             CatalogAnswer::Resource(_) => return Ok(()),
             CatalogAnswer::Rejected(rejection) => match rejection.reason() {
@@ -65,27 +62,16 @@ pub async fn edit<R: Resource + Clone>(
     let until = Instant::now() + request.backend.limits.timeout;
     while Instant::now() < until {
         request.catch_up().await?;
-        let before = request
-            .backend
-            .catalog
-            .resource_here::<R>(key)
-            .ok_or_else(missing)?;
+        let before = request.backend.catalog.resource_here::<R>(key).ok_or_else(missing)?;
         let mut after = R::clone(&before);
         let edited = edit(&mut after);
         let (version, changes) = match edited {
-            Ok(()) => (
-                before.record.version,
-                difference(attributes(&before), attributes(&after)),
-            ),
+            Ok(()) => (before.record.version, difference(attributes(&before), attributes(&after))),
             // An earlier attempt may be the cause. No record has this version, so this only asks.
             Err(_) if request.may_be_retry() => (u64::MAX, Attributes::new()),
             Err(error) => return Err(error),
         };
-        let command = SetAttributes {
-            key: Some(key.clone()),
-            changes,
-            version,
-        };
+        let command = SetAttributes { key: Some(key.clone()), changes, version };
         match request.catalog_answer(CatalogOp::SetAttributes(command)).await? {
             CatalogAnswer::Resource(record) => {
                 // The caller's next call on this node must see the change.

@@ -81,12 +81,8 @@ impl Destinations {
     /// # Errors
     /// See [`CallError`]. An error of the function itself is an answer.
     pub async fn invoke(&self, call: FunctionCall<'_>) -> Result<Answer, CallError> {
-        let services = self
-            .services()
-            .ok_or_else(|| CallError::Lambda(service_unavailable()))?;
+        let services = self.services().ok_or_else(|| CallError::Lambda(service_unavailable()))?;
         let host = services.all.iter().find_map(|service| service.function_host());
-        host.ok_or(CallError::Missing)?
-            .invoke(&services.backend, call)
-            .await
+        host.ok_or(CallError::Missing)?.invoke(&services.backend, call).await
     }
 }

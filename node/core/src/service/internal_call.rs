@@ -80,9 +80,7 @@ impl Backend {
         let call = services.registry.recognise(&head, &body);
         let mut call = call.map_err(|rejected| rejected.error)?;
         // The operation itself rejects a malformed ARN.
-        let Arn {
-            account, region, ..
-        } = internal.resource;
+        let Arn { account, region, .. } = internal.resource;
         call.caller.account = AccountId::parse(account).unwrap_or(call.caller.account);
         call.caller.region = Region::parse(region).unwrap_or(call.caller.region);
         call.invocation = internal.key;

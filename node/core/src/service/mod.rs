@@ -199,11 +199,7 @@ impl Services {
     /// Starts the registry's services, and lets them configure the catalog's resources.
     pub fn start(registry: Arc<dyn Registry>, backend: Backend) -> Arc<Services> {
         let all = registry.start(&backend);
-        let services = Arc::new(Services {
-            backend,
-            registry,
-            all,
-        });
+        let services = Arc::new(Services { backend, registry, all });
         let settings = Arc::downgrade(&services);
         services.backend.destinations.provide(Arc::downgrade(&services));
         services.backend.router.set_services(settings.clone());
@@ -242,9 +238,7 @@ impl Services {
     }
 
     pub(crate) fn route<'a>(&'a self, head: &'a Parts) -> Option<Responding<'a>> {
-        self.all
-            .iter()
-            .find_map(|service| service.route(&self.backend, head))
+        self.all.iter().find_map(|service| service.route(&self.backend, head))
     }
 }
 

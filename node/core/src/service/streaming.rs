@@ -76,9 +76,7 @@ impl Arrival<'_> {
     ) -> Result<Request<'a>, ApiError> {
         let (services, request_id) = (self.services, self.request_id);
         let operation = self.operation.get_or_init(|| call.operation.0.name);
-        let addressee = services
-            .of(call.framing.service)
-            .ok_or_else(error::internal_failure)?;
+        let addressee = services.of(call.framing.service).ok_or_else(error::internal_failure)?;
         let (requester, checks) = services
             .authenticate(addressee, &mut call, head, Proof::Custom(verify), request_id)
             .await?;

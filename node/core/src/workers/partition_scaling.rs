@@ -115,9 +115,8 @@ impl<G: Growing> PartitionScaling<G> {
         let Some(key) = record.and_then(|record| record.resource) else {
             return Ok(());
         };
-        let Some(resource) = catalog
-            .resource_here::<G::Resource>(&key)
-            .filter(|resource| G::may_grow(resource))
+        let Some(resource) =
+            catalog.resource_here::<G::Resource>(&key).filter(|resource| G::may_grow(resource))
         else {
             return Ok(());
         };

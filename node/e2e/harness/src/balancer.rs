@@ -48,11 +48,7 @@ impl Balancer {
             lost: counter(),
         });
         let accepting = tokio::spawn(accept(listener, shared.clone()));
-        Self {
-            endpoint: format!("http://{listen}"),
-            shared,
-            accepting,
-        }
+        Self { endpoint: format!("http://{listen}"), shared, accepting }
     }
 
     /// The URL that clients use.

@@ -70,9 +70,7 @@ impl Cluster {
         let mut cluster = Self::describe(size, flags);
         let nodes = std::mem::take(&mut cluster.nodes).into_iter();
         cluster.nodes = nodes.map(|node| node.on_disk(bytes)).collect();
-        cluster
-            .bring_up()
-            .unwrap_or_else(|reason| panic!("the cluster did not start: {reason}"));
+        cluster.bring_up().unwrap_or_else(|reason| panic!("the cluster did not start: {reason}"));
         cluster
     }
 
@@ -98,12 +96,7 @@ impl Cluster {
                 Process::new(i + 1, directory.path(), addresses, &peers).with(flags)
             })
             .collect();
-        Self {
-            nodes,
-            founders: peers,
-            directory: Some(directory),
-            ports,
-        }
+        Self { nodes, founders: peers, directory: Some(directory), ports }
     }
 
     fn bring_up(&mut self) -> Result<(), String> {
@@ -118,8 +111,7 @@ impl Cluster {
         let i = self.nodes.len();
         let addresses = self.addresses_of(i, 0);
         let directory = self.directory.as_ref().expect("it goes last").path();
-        self.nodes
-            .push(Process::new(i + 1, directory, addresses, &self.founders).with(flags));
+        self.nodes.push(Process::new(i + 1, directory, addresses, &self.founders).with(flags));
         i
     }
 
@@ -148,9 +140,7 @@ impl Cluster {
     }
 
     fn lost_a_port(&self) -> bool {
-        self.nodes
-            .iter()
-            .any(|node| node.log_tail(LOG_LINES).contains("ddress already in use"))
+        self.nodes.iter().any(|node| node.log_tail(LOG_LINES).contains("ddress already in use"))
     }
 
     /// The directory that the nodes' own are in.
@@ -217,9 +207,7 @@ impl Cluster {
 
     /// Stops node `i` with SIGTERM, which it obeys with success.
     pub fn terminate(&mut self, i: usize) {
-        let status = self.nodes[i]
-            .terminate()
-            .unwrap_or_else(|reason| panic!("{reason}"));
+        let status = self.nodes[i].terminate().unwrap_or_else(|reason| panic!("{reason}"));
         assert!(status.success(), "node {} answered SIGTERM with {status}", i + 1);
     }
 

@@ -22,10 +22,7 @@ impl Dev {
     pub fn start(directory: &Path, port: u16, arguments: &[&str]) -> (Dev, String) {
         Load::Light.reserve();
         let printed = directory.join("printed");
-        let log = File::options()
-            .create(true)
-            .append(true)
-            .open(directory.join("log"));
+        let log = File::options().create(true).append(true).open(directory.join("log"));
         let child = millrace_command()
             .args(["dev", "--port", &port.to_string()])
             .args(arguments)

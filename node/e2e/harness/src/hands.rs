@@ -134,16 +134,12 @@ impl Cluster {
 
     /// Freezes node `i`: its connections stay open and nobody answers.
     pub fn freeze(&self, i: usize) {
-        self.nodes[i]
-            .signal(Signal::STOP)
-            .expect("our own child takes signals");
+        self.nodes[i].signal(Signal::STOP).expect("our own child takes signals");
     }
 
     /// Lets node `i` go on.
     pub fn thaw(&self, i: usize) {
-        self.nodes[i]
-            .signal(Signal::CONT)
-            .expect("our own child takes signals");
+        self.nodes[i].signal(Signal::CONT).expect("our own child takes signals");
     }
 
     /// The process id of node `i`.
@@ -165,9 +161,7 @@ impl Cluster {
     /// Sets the clock of node `i` so far off. Before its first start at the latest this must have
     /// been done once.
     pub fn shift_clock(&self, i: usize, offset_ms: i64) {
-        self.nodes[i]
-            .shift_clock(offset_ms)
-            .expect("the directory is writable");
+        self.nodes[i].shift_clock(offset_ms).expect("the directory is writable");
     }
 
     /// Asks node `i` with `millrace cluster`. What the command prints, or says why it failed.
@@ -241,9 +235,7 @@ impl Cluster {
     pub fn await_partitions(&self, queue: &str, partitions: usize, entries: u64) {
         let name = format!("/{queue}");
         let is_used = |replica: &&Value| {
-            replica["queue"]
-                .as_str()
-                .is_some_and(|full| full.ends_with(&name))
+            replica["queue"].as_str().is_some_and(|full| full.ends_with(&name))
                 && replica["applied"].as_u64() >= Some(entries)
         };
         let what = format!("{partitions} partitions of {queue}");

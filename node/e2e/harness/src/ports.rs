@@ -55,11 +55,7 @@ impl Ports {
 
 fn lock(directory: &Path, first: u16) -> std::io::Result<Option<File>> {
     let path = directory.join(format!("{first}.lock"));
-    let file = OpenOptions::new()
-        .create(true)
-        .truncate(false)
-        .write(true)
-        .open(path)?;
+    let file = OpenOptions::new().create(true).truncate(false).write(true).open(path)?;
     Ok(file.try_lock().is_ok().then_some(file))
 }
 

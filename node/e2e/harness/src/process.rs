@@ -57,10 +57,9 @@ impl Release {
             (Release::Current, _) => (target::millrace().display().to_string(), None),
             (Release::Before, Ok(binary)) => (binary, None),
             (Release::Before, Err(_)) => Release::Level("16").program(),
-            (Release::Level(level), _) => (
-                target::millrace().display().to_string(),
-                Some(("MILLRACE_LEVEL_MAX", level)),
-            ),
+            (Release::Level(level), _) => {
+                (target::millrace().display().to_string(), Some(("MILLRACE_LEVEL_MAX", level)))
+            }
         }
     }
 }
@@ -112,9 +111,7 @@ impl Process {
             ("--seeds", seeds.join(",")),
             ("--bootstrap-expect", peers.len().to_string()),
         ];
-        let arguments = arguments
-            .into_iter()
-            .flat_map(|(flag, value)| [flag.to_owned(), value]);
+        let arguments = arguments.into_iter().flat_map(|(flag, value)| [flag.to_owned(), value]);
         Self {
             api,
             peer,
@@ -274,10 +271,7 @@ impl Process {
     /// From now on it can write no file beyond so many bytes.
     pub(crate) fn limit_files(&self, bytes: u64) -> Result<(), String> {
         let child = self.child.as_ref().ok_or("the node does not run")?;
-        let limit = Rlimit {
-            current: Some(bytes),
-            maximum: Some(bytes),
-        };
+        let limit = Rlimit { current: Some(bytes), maximum: Some(bytes) };
         prlimit(Some(Pid::from_child(child)), Resource::Fsize, limit)
             .map(drop)
             .map_err(|e| e.to_string())
@@ -287,10 +281,7 @@ impl Process {
     pub(crate) fn limit_descriptors(&self, current: u64) -> Result<Option<u64>, String> {
         let child = self.child.as_ref().ok_or("the node does not run")?;
         let (pid, maximum) = (Pid::from_child(child), getrlimit(Resource::Nofile).maximum);
-        let limit = Rlimit {
-            current: Some(current),
-            maximum,
-        };
+        let limit = Rlimit { current: Some(current), maximum };
         let before = prlimit(Some(pid), Resource::Nofile, limit).map_err(|e| e.to_string())?;
         Ok(before.current)
     }
@@ -320,9 +311,7 @@ impl Process {
 
     /// Whether it was started and has not ended.
     pub(crate) fn runs(&mut self) -> bool {
-        self.child
-            .as_mut()
-            .is_some_and(|child| matches!(child.try_wait(), Ok(None)))
+        self.child.as_mut().is_some_and(|child| matches!(child.try_wait(), Ok(None)))
     }
 
     /// Whether it says that it takes requests.
@@ -355,10 +344,7 @@ impl Drop for Process {
 fn ask(admin: SocketAddr, path: &str) -> io::Result<String> {
     let mut stream = TcpStream::connect_timeout(&admin, PROBE_LIMIT)?;
     stream.set_read_timeout(Some(PROBE_LIMIT))?;
-    write!(
-        stream,
-        "GET {path} HTTP/1.1\r\nhost: {admin}\r\nconnection: close\r\n\r\n"
-    )?;
+    write!(stream, "GET {path} HTTP/1.1\r\nhost: {admin}\r\nconnection: close\r\n\r\n")?;
     let mut answer = String::new();
     stream.read_to_string(&mut answer)?;
     let (_, answer) = answer.split_once(' ').ok_or(io::ErrorKind::InvalidData)?;

@@ -18,10 +18,8 @@ pub const ACCESS_KEY_ID: &str = "MILLRACETESTROOTKEY1";
 pub const SECRET: &str = "root-secret-for-tests-0123456789abcdefgh";
 
 /// The variables that give the credentials to a node, and to the Python scripts.
-pub(crate) const VARIABLES: [(&str, &str); 2] = [
-    ("MILLRACE_ROOT_ACCESS_KEY_ID", ACCESS_KEY_ID),
-    ("MILLRACE_ROOT_SECRET_ACCESS_KEY", SECRET),
-];
+pub(crate) const VARIABLES: [(&str, &str); 2] =
+    [("MILLRACE_ROOT_ACCESS_KEY_ID", ACCESS_KEY_ID), ("MILLRACE_ROOT_SECRET_ACCESS_KEY", SECRET)];
 
 /// Makes a client sign its calls as the root user.
 pub fn sign_in(client: &mut Command) -> &mut Command {
@@ -61,10 +59,8 @@ pub fn query(node: SocketAddr, service: &str, action: &str, members: &[(&str, &s
     for (name, value) in members {
         form += &format!("&{name}={}", utf8_percent_encode(value, NON_ALPHANUMERIC));
     }
-    let headers = [
-        ("accept", "application/json"),
-        ("content-type", "application/x-www-form-urlencoded"),
-    ];
+    let headers =
+        [("accept", "application/json"), ("content-type", "application/x-www-form-urlencoded")];
     let answer = post(node, service, &headers, &form);
     assert_eq!(answer.status, 200, "{answer:?}");
     let mut reply: Value = serde_json::from_str(&answer.body).unwrap();
@@ -87,9 +83,7 @@ pub(crate) fn post(
         .settings(SigningSettings::default());
     let (url, payload) = (format!("http://{node}/"), SignableBody::Bytes(body.as_bytes()));
     let request = SignableRequest::new("POST", url, headers.iter().copied(), payload).unwrap();
-    let (signature, _) = sign(request, &params.build().unwrap().into())
-        .unwrap()
-        .into_parts();
+    let (signature, _) = sign(request, &params.build().unwrap().into()).unwrap().into_parts();
     let mut headers = headers.to_vec();
     headers.extend(signature.headers());
     raw(node, "POST", "/", &headers, body.as_bytes()).unwrap()

@@ -40,10 +40,8 @@ fn leader_in(status: &Value, queue: &str) -> Option<Leader> {
 /// Purges a queue that has no messages, so that it gets a leader.
 pub(crate) fn purge(api: SocketAddr, queue: &str) {
     let input = format!(r#"{{"QueueUrl":"http://{api}/000000000000/{queue}"}}"#);
-    let headers = [
-        ("content-type", "application/x-amz-json-1.0"),
-        ("x-amz-target", "AmazonSQS.PurgeQueue"),
-    ];
+    let headers =
+        [("content-type", "application/x-amz-json-1.0"), ("x-amz-target", "AmazonSQS.PurgeQueue")];
     // If it fails, the caller tries again.
     let _ = raw(api, "POST", "/", &headers, input.as_bytes());
 }

@@ -13,11 +13,7 @@ const ACTIVE_LIMIT: Duration = Duration::from_secs(60);
 
 /// Creates [`STREAM`] and waits until it is active.
 pub fn create_stream(node: SocketAddr, shards: usize) {
-    call(
-        node,
-        "CreateStream",
-        &json!({"StreamName": STREAM, "ShardCount": shards}),
-    );
+    call(node, "CreateStream", &json!({"StreamName": STREAM, "ShardCount": shards}));
     until_active(node);
 }
 
@@ -33,12 +29,8 @@ pub fn until_active(node: SocketAddr) {
 
 /// Calls Kinesis.
 pub fn call(node: SocketAddr, operation: &str, input: &Value) -> Value {
-    let answer = post(
-        node,
-        "application/x-amz-json-1.1",
-        &format!("Kinesis_20131202.{operation}"),
-        input,
-    );
+    let answer =
+        post(node, "application/x-amz-json-1.1", &format!("Kinesis_20131202.{operation}"), input);
     assert_eq!(answer.status, 200, "{answer:?}");
     serde_json::from_str(&answer.body).unwrap_or_default()
 }

@@ -42,11 +42,7 @@ impl TlsProxy {
                 tokio::spawn(carry(tls.clone(), stream, node));
             }
         });
-        Self {
-            endpoint: format!("https://{listen}"),
-            authority: path,
-            accepting,
-        }
+        Self { endpoint: format!("https://{listen}"), authority: path, accepting }
     }
 
     /// A client that is to use this proxy alone.

@@ -65,12 +65,7 @@ async fn records_are_read_in_order([a, b, c]: &[Client; 3]) {
         entry.data(Blob::new(text)).build().unwrap()
     };
     let put = a.put_records().stream_name(STREAM);
-    let put = put
-        .records(entry("one"))
-        .records(entry("two"))
-        .send()
-        .await
-        .unwrap();
+    let put = put.records(entry("one")).records(entry("two")).send().await.unwrap();
     assert_eq!(put.failed_record_count(), Some(0));
     let iterator = b.get_shard_iterator().stream_name(STREAM).shard_id(SHARD);
     let iterator = iterator.shard_iterator_type(ShardIteratorType::TrimHorizon);
@@ -99,9 +94,7 @@ async fn records_are_pushed([a, b, c]: &[Client; 3], arn: &str) {
         .unwrap();
     let mut pushed: Vec<Record> = Vec::new();
     while pushed.len() < 3 {
-        let event = tokio::time::timeout(LIMIT, events.recv())
-            .await
-            .expect("an event in time");
+        let event = tokio::time::timeout(LIMIT, events.recv()).await.expect("an event in time");
         match event.unwrap() {
             Some(SubscribeToShardEventStream::SubscribeToShardEvent(event)) => {
                 pushed.extend(event.records);

@@ -41,18 +41,13 @@ async fn create(client: &Client, name: &str) -> String {
 async fn queues_get_what_is_published([a, b, c]: &[Client; 3], sqs: &aws_sdk_sqs::Client) {
     let topic = create(a, "sdk-publish").await;
     let url = subscriber(b, sqs, &topic).await;
-    let city = MessageAttributeValue::builder()
-        .data_type("String")
-        .string_value("Zürich");
+    let city = MessageAttributeValue::builder().data_type("String").string_value("Zürich");
     let publish = c.publish().topic_arn(&topic).message("héllo");
     let publish = publish.message_attributes("city", city.build().unwrap());
     assert!(publish.send().await.unwrap().message_id().is_some());
 
     let entry = |id: &str, subject: &str| {
-        let entry = PublishBatchRequestEntry::builder()
-            .id(id)
-            .message(id)
-            .subject(subject);
+        let entry = PublishBatchRequestEntry::builder().id(id).message(id).subject(subject);
         entry.build().unwrap()
     };
     let batch = a.publish_batch().topic_arn(&topic);
@@ -61,9 +56,7 @@ async fn queues_get_what_is_published([a, b, c]: &[Client; 3], sqs: &aws_sdk_sqs
     let reply = batch.send().await.unwrap();
     let ids: Vec<_> = reply.successful().iter().map(|entry| entry.id()).collect();
     assert_eq!(ids, [Some("good")]);
-    let [failed] = reply.failed() else {
-        panic!("one failure, not {reply:?}")
-    };
+    let [failed] = reply.failed() else { panic!("one failure, not {reply:?}") };
     assert_eq!(
         (failed.id(), failed.code(), failed.sender_fault()),
         ("bad", "InvalidParameter", true)
@@ -107,10 +100,7 @@ async fn attributes_change([a, b, c]: &[Client; 3]) {
     change.send().await.unwrap();
     let found = c.get_topic_attributes().topic_arn(&topic).send().await.unwrap();
     let found = found.attributes.unwrap();
-    assert_eq!(
-        (&found["DisplayName"], &found["TopicArn"]),
-        (&"News".to_owned(), &topic)
-    );
+    assert_eq!((&found["DisplayName"], &found["TopicArn"]), (&"News".to_owned(), &topic));
 }
 
 async fn paginators_list_everything(nodes: &[Client; 3]) {

@@ -36,14 +36,8 @@ fn hung_endpoints_do_not_delay_a_healthy_one() {
     });
     publish_many(&cluster, &topic, 40);
     // The confirmation is one more.
-    until("the healthy one to get all", || {
-        receiver.taken("/healthy").len() > 80
-    });
-    assert_eq!(
-        metric(&cluster, FAILED),
-        0,
-        "it had to wait until calls timed out"
-    );
+    until("the healthy one to get all", || receiver.taken("/healthy").len() > 80);
+    assert_eq!(metric(&cluster, FAILED), 0, "it had to wait until calls timed out");
 }
 
 #[test]
@@ -60,17 +54,11 @@ fn the_backlog_of_a_dead_function_is_left_alone_until_it_is_back() {
         until("a probe", || metric(&cluster, FAILED) > failed);
     }
     let touched = metric(&cluster, NOT_SENT);
-    assert!(
-        touched < BACKLOG / 2,
-        "{touched} messages were taken and put back"
-    );
+    assert!(touched < BACKLOG / 2, "{touched} messages were taken and put back");
 
     receiver.answer(&path, 200);
     until("all messages to arrive", || {
-        let taken = receiver
-            .posts(&path)
-            .into_iter()
-            .filter(|post| post.status == 200);
+        let taken = receiver.posts(&path).into_iter().filter(|post| post.status == 200);
         let texts = taken.map(|post| post.json()["Records"][0]["Sns"]["Message"].to_string());
         texts.collect::<BTreeSet<_>>().len() == BACKLOG
     });
@@ -80,9 +68,7 @@ fn the_backlog_of_a_dead_function_is_left_alone_until_it_is_back() {
     receiver.answer_with(&path, r#"{"errorMessage":"no","errorType":"KeyError"}"#);
     let failed = metric(&cluster, FAILED);
     publish(&cluster, &topic, "fails with the status 200");
-    until("the error to count as a failure", || {
-        metric(&cluster, FAILED) > failed
-    });
+    until("the error to count as a failure", || metric(&cluster, FAILED) > failed);
 }
 
 /// AWS's Runtime Interface Emulator crashes at a second call.
@@ -118,9 +104,7 @@ async fn messages_of_a_dead_endpoint_and_a_poison_message_become_dead_letters() 
     subscribe(&cluster, &topic, &receiver, "/poisoned", &REDRIVE);
     publish(&cluster, &topic, POISON);
     publish(&cluster, &topic, "harmless");
-    until("the poison to be given up", || {
-        metric(&cluster, DEAD_LETTERS) == 1
-    });
+    until("the poison to be given up", || metric(&cluster, DEAD_LETTERS) == 1);
     assert_eq!(metric(&cluster, PANICS), 3);
     assert!(cluster.runs(0));
     assert!(receiver.taken("/poisoned").contains(&"harmless".to_owned()));
@@ -130,16 +114,12 @@ async fn messages_of_a_dead_endpoint_and_a_poison_message_become_dead_letters() 
 
     let topic = create_topic(&cluster, "down");
     let policy = r#"{"healthyRetryPolicy":{"numRetries":2,"minDelayTarget":1,"maxDelayTarget":1}}"#;
-    let policy = [
-        ("Attributes.entry.2.key", "DeliveryPolicy"),
-        ("Attributes.entry.2.value", policy),
-    ];
+    let policy =
+        [("Attributes.entry.2.key", "DeliveryPolicy"), ("Attributes.entry.2.value", policy)];
     subscribe(&cluster, &topic, &receiver, "/down", &[REDRIVE, policy].concat());
     receiver.answer("/down", 503);
     publish_many(&cluster, &topic, 200);
-    until("the backlog to be given up", || {
-        metric(&cluster, DEAD_LETTERS) > 200
-    });
+    until("the backlog to be given up", || metric(&cluster, DEAD_LETTERS) > 200);
     let calls = receiver.posts("/down").len();
     assert!(calls < 200, "an endpoint that is down got {calls} calls");
 }
@@ -165,10 +145,7 @@ pub(super) fn challenges_are_answered(cluster: &Cluster, receiver: &Receiver) {
         assert_eq!(first.header("accept-encoding"), Some("gzip,deflate"));
         assert_eq!(first.header("connection"), Some("Keep-Alive"));
         let second = receiver.next(path, "SubscriptionConfirmation");
-        assert!(
-            second.header("authorization").unwrap().starts_with(proof),
-            "{second:?}"
-        );
+        assert!(second.header("authorization").unwrap().starts_with(proof), "{second:?}");
         assert_eq!(second.json(), first.json());
     }
 }
@@ -192,12 +169,7 @@ fn metric(cluster: &Cluster, series: &str) -> usize {
 }
 
 fn publish(cluster: &Cluster, topic: &str, message: &str) {
-    sns(
-        cluster,
-        0,
-        "Publish",
-        &[("TopicArn", topic), ("Message", message)],
-    );
+    sns(cluster, 0, "Publish", &[("TopicArn", topic), ("Message", message)]);
 }
 
 fn create_topic(cluster: &Cluster, name: &str) -> String {

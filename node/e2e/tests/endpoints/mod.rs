@@ -34,10 +34,7 @@ fn call(
     }
     let headers = [
         ("content-type", "application/x-www-form-urlencoded"),
-        (
-            "authorization",
-            "AWS4-HMAC-SHA256 Credential=test/20260101/us-east-1/sns/aws4_request",
-        ),
+        ("authorization", "AWS4-HMAC-SHA256 Credential=test/20260101/us-east-1/sns/aws4_request"),
     ];
     raw(cluster.addresses()[node], "POST", "/", &headers, form.as_bytes())
 }
@@ -83,10 +80,7 @@ fn subscribe(
     let post = receiver.next(path, "SubscriptionConfirmation");
     assert_eq!(post.header("x-amz-sns-topic-arn"), Some(topic));
     assert_eq!(post.header("content-type"), Some("text/plain; charset=UTF-8"));
-    signature::check(
-        &post.json(),
-        &["Message", "MessageId", "SubscribeURL", "Timestamp", "Token"],
-    );
+    signature::check(&post.json(), &["Message", "MessageId", "SubscribeURL", "Timestamp", "Token"]);
     let confirmed = visit(post.json()["SubscribeURL"].as_str().unwrap());
     assert_eq!(confirmed.status, 200, "{}", confirmed.body);
     assert!(element(&confirmed.body, "SubscriptionArn").starts_with(topic));
@@ -103,10 +97,8 @@ async fn http_endpoints_subscribe_to_topics() {
     let receiver = Receiver::start();
     let topic = sns(&cluster, 2, "CreateTopic", &[("Name", "hooks")]);
     let topic = element(&topic, "TopicArn");
-    let quick = [
-        ("Attributes.entry.1.key", "DeliveryPolicy"),
-        ("Attributes.entry.1.value", QUICK_RETRIES),
-    ];
+    let quick =
+        [("Attributes.entry.1.key", "DeliveryPolicy"), ("Attributes.entry.1.value", QUICK_RETRIES)];
     subscribe(&cluster, topic, &receiver, "/hook", &quick);
 
     publish(&cluster, topic, "hello");
@@ -121,10 +113,7 @@ async fn http_endpoints_subscribe_to_topics() {
 
 fn arrives_signed(post: &Post) {
     let message = post.json();
-    assert_eq!(
-        (&message["Message"], &message["Subject"]),
-        (&"hello".into(), &"news".into())
-    );
+    assert_eq!((&message["Message"], &message["Subject"]), (&"hello".into(), &"news".into()));
     signature::check(&message, &["Message", "MessageId", "Subject", "Timestamp"]);
     let arn = post.header("x-amz-sns-subscription-arn").unwrap();
     assert!(message["UnsubscribeURL"].as_str().unwrap().ends_with(arn));
@@ -149,22 +138,14 @@ async fn what_is_rejected_becomes_a_dead_letter(cluster: &Cluster, receiver: &Re
     let topic = sns(cluster, 0, "CreateTopic", &[("Name", "rejected")]);
     let topic = element(&topic, "TopicArn");
     let redrive = r#"{"deadLetterTargetArn":"arn:aws:sqs:us-east-1:000000000000:letters"}"#;
-    let redrive = [
-        ("Attributes.entry.1.key", "RedrivePolicy"),
-        ("Attributes.entry.1.value", redrive),
-    ];
+    let redrive =
+        [("Attributes.entry.1.key", "RedrivePolicy"), ("Attributes.entry.1.value", redrive)];
     subscribe(cluster, topic, receiver, "/rejects", &redrive);
     receiver.answer("/rejects", 403);
     publish(cluster, topic, "unwanted");
     let receive = sqs.receive_message().wait_time_seconds(20);
-    let received = receive
-        .queue_url(letters.queue_url().unwrap())
-        .send()
-        .await
-        .unwrap();
-    let [letter] = received.messages() else {
-        panic!("one dead letter, not {received:?}")
-    };
+    let received = receive.queue_url(letters.queue_url().unwrap()).send().await.unwrap();
+    let [letter] = received.messages() else { panic!("one dead letter, not {received:?}") };
     let letter: serde_json::Value = serde_json::from_str(letter.body().unwrap()).unwrap();
     assert_eq!(letter["Message"], "unwanted");
     signature::check(&letter, &["Message", "MessageId", "Subject", "Timestamp"]);
@@ -176,9 +157,7 @@ fn ends_by_its_url(cluster: &Cluster, topic: &str, receiver: &Receiver, post: &P
     let notice = receiver.next("/hook", "UnsubscribeConfirmation");
     let count = || {
         let attributes = sns(cluster, 0, "GetTopicAttributes", &[("TopicArn", topic)]);
-        let (_, rest) = attributes
-            .split_once("<key>SubscriptionsConfirmed</key>")
-            .unwrap();
+        let (_, rest) = attributes.split_once("<key>SubscriptionsConfirmed</key>").unwrap();
         element(rest, "value").to_owned()
     };
     assert_eq!(count(), "0");

@@ -93,12 +93,7 @@ impl Receiver {
     /// All requests that have come to a path.
     pub(super) fn posts(&self, path: &str) -> Vec<Post> {
         let state = self.state.lock();
-        state
-            .posts
-            .iter()
-            .filter(|post| post.path == path)
-            .cloned()
-            .collect()
+        state.posts.iter().filter(|post| post.path == path).cloned().collect()
     }
 
     /// From now on, a path takes requests and answers none.
@@ -130,10 +125,7 @@ impl Receiver {
     /// The texts of all notifications that a path has taken.
     pub(super) fn taken(&self, path: &str) -> Vec<String> {
         let state = self.state.lock();
-        let taken = state
-            .posts
-            .iter()
-            .filter(|post| post.path == path && post.status == 200);
+        let taken = state.posts.iter().filter(|post| post.path == path && post.status == 200);
         let texts = taken.filter_map(|post| Some(post.json()["Message"].as_str()?.to_owned()));
         texts.collect()
     }
@@ -178,16 +170,9 @@ fn read(reader: &mut impl BufRead) -> Option<Post> {
     }
     let path = lines.first()?.split(' ').nth(1)?.to_owned();
     let headers = lines.iter().skip(1).filter_map(|line| line.split_once(':'));
-    let headers: BTreeMap<String, String> = headers
-        .map(|(name, value)| (name.to_lowercase(), value.trim().to_owned()))
-        .collect();
+    let headers: BTreeMap<String, String> =
+        headers.map(|(name, value)| (name.to_lowercase(), value.trim().to_owned())).collect();
     let mut body = vec![0; headers.get("content-length")?.parse().ok()?];
     reader.read_exact(&mut body).ok()?;
-    Some(Post {
-        path,
-        headers,
-        body: String::from_utf8(body).ok()?,
-        status: 0,
-        seen: false,
-    })
+    Some(Post { path, headers, body: String::from_utf8(body).ok()?, status: 0, seen: false })
 }

@@ -10,11 +10,8 @@ use super::visit;
 
 /// Checks the signature of a message over these members, its topic and its type.
 pub(super) fn check(message: &Value, members: &[&str]) {
-    let text = |name: &str| {
-        message[name]
-            .as_str()
-            .unwrap_or_else(|| panic!("no {name}: {message}"))
-    };
+    let text =
+        |name: &str| message[name].as_str().unwrap_or_else(|| panic!("no {name}: {message}"));
     assert_eq!(text("SignatureVersion"), "1");
     let signed = members.iter().chain(&["TopicArn", "Type"]);
     let signed: String = signed.map(|name| format!("{name}\n{}\n", text(name))).collect();

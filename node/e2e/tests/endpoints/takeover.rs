@@ -19,9 +19,7 @@ fn what_a_dead_leader_was_sending_arrives_soon() {
     subscribe(&cluster, topic, &receiver, "/slow", &[]);
     receiver.keep_waiting("/slow");
     let wanted: Vec<String> = (0..5).map(|n| format!("in hand {n}")).collect();
-    wanted
-        .iter()
-        .for_each(|message| publish(&cluster, topic, message));
+    wanted.iter().for_each(|message| publish(&cluster, topic, message));
     for _ in &wanted {
         receiver.next("/slow", "Notification");
     }

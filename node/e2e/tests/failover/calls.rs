@@ -30,16 +30,8 @@ impl Queue {
                 .attributes(Attribute::FifoQueue, "true")
                 .attributes(Attribute::ContentBasedDeduplication, "true");
         }
-        let url = call
-            .send()
-            .await
-            .expect("a healthy cluster creates queues")
-            .queue_url;
-        Self {
-            name,
-            url: url.expect("a created queue has a URL"),
-            visibility,
-        }
+        let url = call.send().await.expect("a healthy cluster creates queues").queue_url;
+        Self { name, url: url.expect("a created queue has a URL"), visibility }
     }
 
     fn is_fifo(&self) -> bool {
@@ -62,11 +54,7 @@ pub(crate) async fn send(
         message_id: reply.message_id.unwrap_or_default(),
         sequence: reply.sequence_number.and_then(|number| number.parse().ok()),
     });
-    recorder.sent(Send {
-        body,
-        group,
-        acknowledged,
-    });
+    recorder.sent(Send { body, group, acknowledged });
 }
 
 /// Receives once and deletes what came, one by one or as a batch.
@@ -94,10 +82,7 @@ pub(crate) async fn receive_once(client: &Client, queue: &Queue, recorder: &Reco
 async fn delete(client: &Client, queue: &Queue, recorder: &Recorder, message: &Message) {
     let began = recorder.now();
     let call = client.delete_message().queue_url(&queue.url);
-    let reply = call
-        .set_receipt_handle(message.receipt_handle.clone())
-        .send()
-        .await;
+    let reply = call.set_receipt_handle(message.receipt_handle.clone()).send().await;
     recorder.deleted(message.message_id().unwrap_or_default(), began, reply.is_ok());
 }
 
@@ -132,10 +117,7 @@ pub(crate) async fn is_empty(
 ) -> Result<(), String> {
     let missing = missing(&recorder.history());
     if let Some(one) = missing.first() {
-        return Err(format!(
-            "{} messages have not come, such as {one:?}",
-            missing.len()
-        ));
+        return Err(format!("{} messages have not come, such as {one:?}", missing.len()));
     }
     let counts = [
         Attribute::ApproximateNumberOfMessages,
@@ -149,22 +131,14 @@ pub(crate) async fn is_empty(
         .await
         .map_err(|e| format!("{e:?}"))?;
     let attributes = reply.attributes.unwrap_or_default();
-    let none_left = counts
-        .iter()
-        .all(|name| attributes.get(name).is_some_and(|count| count == "0"));
-    if none_left {
-        Ok(())
-    } else {
-        Err(format!("the queue says {attributes:?}"))
-    }
+    let none_left =
+        counts.iter().all(|name| attributes.get(name).is_some_and(|count| count == "0"));
+    if none_left { Ok(()) } else { Err(format!("the queue says {attributes:?}")) }
 }
 
 /// Bodies that were acknowledged and not received.
 pub(crate) fn missing(history: &History) -> Vec<String> {
     let received: BTreeSet<&str> = history.deliveries.iter().map(|d| d.body.as_str()).collect();
     let sends = history.sends.iter().filter(|send| send.acknowledged.is_some());
-    sends
-        .map(|send| send.body.clone())
-        .filter(|body| !received.contains(body.as_str()))
-        .collect()
+    sends.map(|send| send.body.clone()).filter(|body| !received.contains(body.as_str())).collect()
 }

@@ -59,11 +59,7 @@ async fn leaders_die_under_load() {
     let mut found = Vec::new();
     for (traffic, queue) in traffic.into_iter().zip(&queues) {
         let history = traffic.drain().await;
-        let unknown = history
-            .sends
-            .iter()
-            .filter(|send| send.acknowledged.is_none())
-            .count();
+        let unknown = history.sends.iter().filter(|send| send.acknowledged.is_none()).count();
         eprintln!(
             "{}: {} sends, of these {unknown} of unknown fate, {} deliveries, {} deletes",
             queue.name,
@@ -71,11 +67,7 @@ async fn leaders_die_under_load() {
             history.deliveries.len(),
             history.deletes.len(),
         );
-        found.extend(
-            violations(&history)
-                .into_iter()
-                .map(|v| format!("{}: {v}", queue.name)),
-        );
+        found.extend(violations(&history).into_iter().map(|v| format!("{}: {v}", queue.name)));
     }
     let some = found.iter().take(SHOWN).cloned().collect::<Vec<_>>().join("\n");
     assert!(found.is_empty(), "{} violations, such as\n{some}", found.len());
@@ -85,10 +77,8 @@ async fn leaders_die_under_load() {
 
 /// Waits until every queue has acknowledged some more sends.
 pub(crate) async fn progress(traffic: &[Traffic]) {
-    let goals: Vec<usize> = traffic
-        .iter()
-        .map(|one| one.recorder.acknowledged() + PROGRESS)
-        .collect();
+    let goals: Vec<usize> =
+        traffic.iter().map(|one| one.recorder.acknowledged() + PROGRESS).collect();
     for (one, more) in traffic.iter().zip(goals) {
         timeout(PROGRESS_LIMIT, one.recorder.acknowledges(more))
             .await
@@ -104,20 +94,10 @@ async fn all_nodes_die_at_once() {
     let queue = Queue::create(&sender, "blackout.fifo", VISIBILITY).await;
     let recorder = Recorder::new(VISIBILITY);
     for number in 0..100 {
-        calls::send(
-            &sender,
-            &queue,
-            &recorder,
-            format!("m-{number}"),
-            format!("g-{}", number % 3),
-        )
-        .await;
+        calls::send(&sender, &queue, &recorder, format!("m-{number}"), format!("g-{}", number % 3))
+            .await;
     }
-    assert_eq!(
-        recorder.acknowledged(),
-        100,
-        "a healthy cluster takes every message"
-    );
+    assert_eq!(recorder.acknowledged(), 100, "a healthy cluster takes every message");
 
     (0..3).for_each(|i| cluster.kill(i));
     cluster.restart(&[0, 1, 2]);

@@ -19,15 +19,8 @@ pub(crate) struct Recorder {
 impl Recorder {
     /// An empty history of a queue with this visibility timeout.
     pub(crate) fn new(visibility: Duration) -> Self {
-        let history = Mutex::new(History {
-            visibility,
-            ..History::default()
-        });
-        Self {
-            start: Instant::now(),
-            history,
-            acknowledged: watch::Sender::new(0),
-        }
+        let history = Mutex::new(History { visibility, ..History::default() });
+        Self { start: Instant::now(), history, acknowledged: watch::Sender::new(0) }
     }
 
     /// The time on the history's clock.
@@ -47,18 +40,13 @@ impl Recorder {
         let mut history = self.history.lock();
         let ended = self.now();
         let text = |field: Option<&str>| field.unwrap_or("(absent)").to_owned();
-        history.deliveries.extend(messages.iter().map(|message| {
-            Delivery {
-                body: text(message.body()),
-                message_id: text(message.message_id()),
-                call,
-                began,
-                ended,
-                group: message
-                    .attributes()
-                    .and_then(|all| all.get(&MessageGroupId))
-                    .cloned(),
-            }
+        history.deliveries.extend(messages.iter().map(|message| Delivery {
+            body: text(message.body()),
+            message_id: text(message.message_id()),
+            call,
+            began,
+            ended,
+            group: message.attributes().and_then(|all| all.get(&MessageGroupId)).cloned(),
         }));
     }
 

@@ -61,13 +61,8 @@ impl Traffic {
         }
         for _ in 0..CONSUMERS {
             let (client, queue, recorder) = traffic.parts();
-            let consumer = consume(
-                client,
-                queue,
-                recorder,
-                calls.clone(),
-                traffic.stop_receiving.clone(),
-            );
+            let consumer =
+                consume(client, queue, recorder, calls.clone(), traffic.stop_receiving.clone());
             traffic.consumers.spawn(consumer);
         }
         traffic

@@ -9,10 +9,7 @@ fn hosts_are_completed_or_rejected() {
     let form = ("content-type", "application/x-www-form-urlencoded");
     let create = b"Action=CreateQueue&QueueName=addressed";
     let here = raw(node, "POST", "/", &[form], create).unwrap();
-    assert!(
-        here.body.contains(&format!("<QueueUrl>http://{node}/")),
-        "{here:?}"
-    );
+    assert!(here.body.contains(&format!("<QueueUrl>http://{node}/")), "{here:?}");
 
     let ask = |version: &str, host: &str| {
         let request = format!(
@@ -27,17 +24,11 @@ fn hosts_are_completed_or_rejected() {
         ("1.1", "host: [::1]\r\n", "[::1]"),
     ] {
         let answer = ask(version, host);
-        assert!(
-            answer.contains(&format!("<QueueUrl>http://{name}:{port}/")),
-            "{answer}"
-        );
+        assert!(answer.contains(&format!("<QueueUrl>http://{name}:{port}/")), "{answer}");
     }
     for host in ["host: <b>\r\n", "host: a:b\r\n", "host: one\r\nhost: two\r\n"] {
         let answer = ask("1.1", host);
-        assert!(
-            answer.contains(" 400 ") && !answer.contains("<QueueUrl>"),
-            "{answer}"
-        );
+        assert!(answer.contains(" 400 ") && !answer.contains("<QueueUrl>"), "{answer}");
     }
 }
 

@@ -13,13 +13,10 @@ const LIMIT: Duration = Duration::from_secs(20);
 #[test]
 fn silent_connections_make_room() {
     let cluster = Cluster::start(1);
-    let silent: Vec<_> = (0..SILENT)
-        .map(|_| TcpStream::connect(cluster.admin(0)).unwrap())
-        .collect();
-    poll::until(LIMIT, "an answer on the crowded port", || {
-        cluster.is_ready(0).then_some(())
-    })
-    .unwrap();
+    let silent: Vec<_> =
+        (0..SILENT).map(|_| TcpStream::connect(cluster.admin(0)).unwrap()).collect();
+    poll::until(LIMIT, "an answer on the crowded port", || cluster.is_ready(0).then_some(()))
+        .unwrap();
     drop(silent);
 }
 
@@ -31,10 +28,7 @@ fn a_node_survives_a_want_of_descriptors() {
     let told = || cluster.log(0).contains("cannot accept connections").then_some(());
     poll::until(LIMIT, "the node to run out of descriptors", told).unwrap();
     cluster.limit_descriptors(0, before);
-    poll::until(LIMIT, "the node to accept again", || {
-        cluster.is_ready(0).then_some(())
-    })
-    .unwrap();
+    poll::until(LIMIT, "the node to accept again", || cluster.is_ready(0).then_some(())).unwrap();
     assert!(cluster.runs(0));
     drop(waiting);
 }

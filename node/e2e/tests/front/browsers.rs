@@ -53,10 +53,7 @@ fn other_origins_are_served() {
 fn origins_can_be_named() {
     let cluster = Cluster::start_with(
         1,
-        &[
-            "--cors-origins",
-            "https://app.example.com,https://other.example.com",
-        ],
+        &["--cors-origins", "https://app.example.com,https://other.example.com"],
     );
     let node = cluster.addresses()[0];
     let own = preflight(node, "/");
@@ -64,8 +61,5 @@ fn origins_can_be_named() {
     assert!(own.head.contains(allowed), "{own:?}");
     let stranger = [("origin", "https://evil.example.com")];
     let rejected = raw(node, "OPTIONS", "/", &stranger, b"").unwrap();
-    assert!(
-        !rejected.head.contains("access-control-allow-origin"),
-        "{rejected:?}"
-    );
+    assert!(!rejected.head.contains("access-control-allow-origin"), "{rejected:?}");
 }

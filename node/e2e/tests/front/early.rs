@@ -18,13 +18,9 @@ fn exchange(node: SocketAddr, body: &[u8]) -> String {
     let mut stream = TcpStream::connect(node).unwrap();
     stream.set_read_timeout(Some(Duration::from_secs(30))).unwrap();
     stream.write_all(&head(node, body.len())).unwrap();
-    stream
-        .write_all(body)
-        .expect("the node reads on while it answers");
+    stream.write_all(body).expect("the node reads on while it answers");
     let mut answer = Vec::new();
-    stream
-        .read_to_end(&mut answer)
-        .expect("the connection ends in order");
+    stream.read_to_end(&mut answer).expect("the connection ends in order");
     String::from_utf8(answer).unwrap().to_lowercase()
 }
 
@@ -59,9 +55,7 @@ fn only_what_has_come_takes_room() {
     // Nothing has come of these bodies.
     let served = |body: &[u8]| {
         let mut stream = TcpStream::connect(node).unwrap();
-        stream
-            .write_all(&[&head(node, body.len()), body].concat())
-            .unwrap();
+        stream.write_all(&[&head(node, body.len()), body].concat()).unwrap();
         let mut status = [0; 12];
         stream.read_exact(&mut status).unwrap();
         String::from_utf8(status.to_vec()).unwrap()

@@ -84,10 +84,7 @@ async fn a_new_certificate_is_shown_while_the_node_runs() {
     let expected = format!("<QueueUrl>https://{node}/000000000000/secure</QueueUrl>");
     let answer = early.get(ASK).await.unwrap();
     assert!(answer.contains(&expected), "{answer}");
-    Http2::connect(node, &new)
-        .await
-        .err()
-        .expect("nobody vouches for the node");
+    Http2::connect(node, &new).await.err().expect("nobody vouches for the node");
 
     let renewed = after.api(HOST);
     for file in ["tls.key", "tls.crt"] {
@@ -118,12 +115,7 @@ async fn silent_clients_and_broken_handshakes_lock_nobody_out() {
     let trusted = authority.directory().join("ca.crt");
     let mut secure = Http2::connect(node, &trusted).await.unwrap();
     assert!(secure.get(ASK).await.unwrap().contains("<QueueUrl>https://"));
-    assert!(
-        raw(node, "GET", ASK, &[], b"")
-            .unwrap()
-            .body
-            .contains("<QueueUrl>http://")
-    );
+    assert!(raw(node, "GET", ASK, &[], b"").unwrap().body.contains("<QueueUrl>http://"));
 
     // A greeting of one byte gets an alert, and the end.
     let answer = send_raw(node, b"\x16\x03\x01\x00\x05\x01\x00\x00\x01\x00").unwrap();
@@ -132,23 +124,15 @@ async fn silent_clients_and_broken_handshakes_lock_nobody_out() {
     let first = &mut held[0];
     first.set_read_timeout(Some(LIMIT)).unwrap();
     let left = first.read(&mut [0]);
-    assert!(
-        !matches!(left, Ok(1..)),
-        "who said nothing was answered: {left:?}"
-    );
+    assert!(!matches!(left, Ok(1..)), "who said nothing was answered: {left:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn plain_http_can_be_rejected() {
     let mut server = millrace_command();
-    server
-        .envs([INSECURE])
-        .args(["server", "--node-id", "1", "--data-dir", "/nowhere"]);
+    server.envs([INSECURE]).args(["server", "--node-id", "1", "--data-dir", "/nowhere"]);
     let rejected = run(server.arg("--api-tls-required")).unwrap_err();
-    assert!(
-        rejected.contains("--api-tls-required needs --api-tls-dir"),
-        "{rejected}"
-    );
+    assert!(rejected.contains("--api-tls-required needs --api-tls-dir"), "{rejected}");
 
     let directory = tempfile::tempdir().unwrap();
     let authority = Authority::new(&directory.path().join("made"), "orders");
@@ -157,9 +141,7 @@ async fn plain_http_can_be_rejected() {
     let answer = raw(node, "GET", ASK, &[], b"").unwrap();
     assert_eq!(answer.status, 403, "{answer:?}");
     assert!(answer.body.contains("<Code>InvalidSecurity</Code>"), "{answer:?}");
-    let mut secure = Http2::connect(node, &authority.directory().join("ca.crt"))
-        .await
-        .unwrap();
+    let mut secure = Http2::connect(node, &authority.directory().join("ca.crt")).await.unwrap();
     let answer = secure.get("/?Action=CreateQueue&QueueName=secure").await.unwrap();
     assert!(answer.contains("<QueueUrl>https://"), "{answer}");
 }

@@ -41,9 +41,7 @@ async fn strangers_lock_nobody_out() {
             }
         });
     }
-    tokio::task::spawn_blocking(move || use_queue(node))
-        .await
-        .unwrap();
+    tokio::task::spawn_blocking(move || use_queue(node)).await.unwrap();
     // They were there all the time.
     assert!(slow.try_join_next().is_none(), "a slow body was rejected");
     for stream in &silent {

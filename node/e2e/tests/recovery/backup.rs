@@ -17,12 +17,7 @@ const DAY_MS: i64 = 86_400_000;
 /// The command's output, or its error.
 fn run(cluster: &Cluster, place: &Path, words: &[&str]) -> Result<String, String> {
     let server = format!("--server={}", cluster.peer(0));
-    let out = millrace_command()
-        .args(words)
-        .arg(server)
-        .arg(place)
-        .output()
-        .unwrap();
+    let out = millrace_command().args(words).arg(server).arg(place).output().unwrap();
     match out.status.success() {
         true => Ok(String::from_utf8(out.stdout).unwrap()),
         false => Err(String::from_utf8(out.stderr).unwrap()),
@@ -51,11 +46,7 @@ fn add_topic_and_stream(node: SocketAddr) {
     sns(node, "CreateTopic", "Name=news");
     let queue = "Protocol=sqs&Endpoint=arn:aws:sqs:us-east-1:000000000000:readers";
     sns(node, "Subscribe", &format!("{TOPIC}&{queue}"));
-    kinesis(
-        node,
-        "CreateStream",
-        &json!({"StreamName": "clicks", "ShardCount": 1}),
-    );
+    kinesis(node, "CreateStream", &json!({"StreamName": "clicks", "ShardCount": 1}));
     let record = json!({"StreamName": "clicks", "PartitionKey": "k", "Data": "eA=="});
     kinesis(node, "PutRecord", &record);
 }
@@ -109,10 +100,7 @@ async fn an_old_backup_is_restored_after_a_failed_attempt_and_held_until_it_is_r
     let both = objects(place);
     run(&old, place, &["backup", "--keep=1"]).unwrap();
     assert!(both.iter().any(|(_, path)| !path.exists()));
-    assert_eq!(
-        run(&old, place, &["restore", "--list"]).unwrap().lines().count(),
-        1
-    );
+    assert_eq!(run(&old, place, &["restore", "--list"]).unwrap().lines().count(), 1);
     fails(run(&old, place, &["restore"]), "not empty");
     old.kill(0);
 
@@ -171,10 +159,7 @@ async fn a_chosen_queue_of_an_encrypted_cluster_is_restored_with_its_key() {
     fails(run(&old, place, &["backup", key, "--only=typo"]), "no resource");
     let backup = || run(&old, place, &["backup", key, "--only=confidential"]).unwrap();
     let await_parked = || {
-        let is_parked = || {
-            old.replica(0, "confidential")
-                .is_none_or(|it| it["parked"] == true)
-        };
+        let is_parked = || old.replica(0, "confidential").is_none_or(|it| it["parked"] == true);
         poll::until(LIMIT, "the queue to be parked", || is_parked().then_some(())).unwrap();
     };
     backup();
@@ -196,10 +181,7 @@ async fn a_chosen_queue_of_an_encrypted_cluster_is_restored_with_its_key() {
     new.operate(0, &["resume"]).unwrap();
     let sqs = client(&new.endpoint(0));
     let queues = sqs.list_queues().send().await.unwrap();
-    let names = queues
-        .queue_urls()
-        .iter()
-        .filter_map(|url| url.rsplit('/').next());
+    let names = queues.queue_urls().iter().filter_map(|url| url.rsplit('/').next());
     assert_eq!(Vec::from_iter(names), ["confidential", "dead"]);
     receive_exactly(&sqs, &url, &sent).await;
 }

@@ -58,9 +58,7 @@ async fn a_follower_behind_the_purged_log_gets_a_snapshot() {
 
     cluster.restart(&[leader]);
     cluster.await_caught_up();
-    let gone = client(&cluster.endpoint(leader))
-        .delete_message()
-        .queue_url(&fifo);
+    let gone = client(&cluster.endpoint(leader)).delete_message().queue_url(&fifo);
     let error = gone.receipt_handle("nonsense").send().await.unwrap_err();
     assert_eq!(error.code(), Some("ReceiptHandleIsInvalid"));
 }
@@ -79,21 +77,15 @@ async fn lost_and_damaged_checkpoints_are_fetched_from_a_peer() {
         cluster.await_purge(i, "wrecked.fifo", PURGED_MIN);
     }
 
-    let wrecks: [(usize, Wreck); 3] = [
-        (0, |directory| fs::remove_dir_all(directory).unwrap()),
-        (1, flip_bytes),
-        (2, cut_short),
-    ];
+    let wrecks: [(usize, Wreck); 3] =
+        [(0, |directory| fs::remove_dir_all(directory).unwrap()), (1, flip_bytes), (2, cut_short)];
     for (round, (victim, wreck)) in wrecks.into_iter().enumerate() {
         cluster.kill(victim);
         wreck(&cluster.data(victim).join("checkpoints"));
         cluster.restart(&[victim]);
         cluster.await_caught_up();
         let log = cluster.log(victim);
-        assert!(
-            log.contains("the state was fetched"),
-            "round {round}: nothing was lost"
-        );
+        assert!(log.contains("the state was fetched"), "round {round}: nothing was lost");
 
         // The next one to die is another, so that the state just fetched is needed.
         let other = (victim + 1) % 3;
@@ -114,10 +106,7 @@ fn flip_bytes(directory: &Path) {
     let mut flipped = 0;
     for file in files(directory) {
         let mut bytes = fs::read(&file).unwrap();
-        for page in bytes
-            .chunks_mut(4096)
-            .filter(|page| page.iter().any(|byte| *byte != 0))
-        {
+        for page in bytes.chunks_mut(4096).filter(|page| page.iter().any(|byte| *byte != 0)) {
             let middle = page.len() / 2;
             page[middle] ^= 0x5a;
             flipped += 1;

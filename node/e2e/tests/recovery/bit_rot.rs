@@ -75,10 +75,7 @@ fn survive_flipped_bits(is_encrypted: bool) {
         assert_eq!(metric(&cluster, node, "millrace_payloads_unrepaired"), 0);
         assert!(metric(&cluster, node, "millrace_scrubbed_bytes_total") > records * RECORD_BYTES);
         let log = cluster.log(node);
-        assert!(
-            !log.contains("quarantined") && !log.contains("checkpoint is lost"),
-            "{log}"
-        );
+        assert!(!log.contains("quarantined") && !log.contains("checkpoint is lost"), "{log}");
     }
     assert!(by_scrubber.iter().sum::<u64>() > 0);
     println!("{records} records; repairs by reads: {by_reads:?}, by the scrubber: {by_scrubber:?}");
@@ -197,20 +194,13 @@ fn flip(files: &[File], at: u64) {
 /// Finds a plain record in a payload file or a segment, and flips one of its bits.
 fn flip_in_record(data_dir: &Path, number: u64) {
     let pattern = BASE64_STANDARD.decode(&data(number)[..16]).unwrap();
-    for file in ["letters", "segments"]
-        .iter()
-        .flat_map(|part| open_all(&data_dir.join(part)))
-    {
+    for file in ["letters", "segments"].iter().flat_map(|part| open_all(&data_dir.join(part))) {
         let is_in_record = |at: &u64| {
             let mut bytes = [0; 12];
             file.read_exact_at(&mut bytes, *at).is_ok() && bytes == *pattern
         };
         if let Some(at) = (0..length(&file)).step_by(1 << 16).find(is_in_record) {
-            assert_eq!(
-                file.metadata().unwrap().nlink(),
-                1,
-                "record {number} is in the log"
-            );
+            assert_eq!(file.metadata().unwrap().nlink(), 1, "record {number} is in the log");
             return flip(&[file], at);
         }
     }
@@ -219,10 +209,7 @@ fn flip_in_record(data_dir: &Path, number: u64) {
 
 fn await_parked(cluster: &Cluster) {
     let is_parked = |node: &usize| metric(cluster, *node, "millrace_raft_groups_parked") > 0;
-    poll::until(LIMIT, "a parked shard", || {
-        NODES.iter().all(is_parked).then_some(())
-    })
-    .unwrap();
+    poll::until(LIMIT, "a parked shard", || NODES.iter().all(is_parked).then_some(())).unwrap();
 }
 
 fn metric(cluster: &Cluster, node: usize, series: &str) -> u64 {

@@ -46,19 +46,14 @@ async fn all_nodes_die_after_checkpoints() {
 
     // The others come back when their time is up, and not before.
     let mut back = receive_all_of(&after, &plain, 1).await;
-    assert!(
-        began.elapsed() >= VISIBILITY,
-        "in flight for {:?} only",
-        began.elapsed()
-    );
+    assert!(began.elapsed() >= VISIBILITY, "in flight for {:?} only", began.elapsed());
     back.extend(receive_all_of(&after, &plain, held.len() - 1 - back.len()).await);
     for message in &back {
         assert_eq!(receive_count(message), "2");
     }
     let ids = |messages: &[Message]| -> BTreeMap<_, _> {
-        let pairs = messages
-            .iter()
-            .map(|m| (m.body.clone().unwrap(), m.message_id.clone().unwrap()));
+        let pairs =
+            messages.iter().map(|m| (m.body.clone().unwrap(), m.message_id.clone().unwrap()));
         pairs.collect()
     };
     assert_eq!(ids(&back), ids(&held[1..]));

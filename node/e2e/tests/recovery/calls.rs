@@ -17,24 +17,15 @@ fn post(node: SocketAddr, headers: &[(&str, &str)], body: &str) -> Answer {
 /// The answer to a call of Kinesis, whatever its status.
 pub(super) fn try_kinesis(node: SocketAddr, operation: &str, input: &Value) -> Answer {
     let target = format!("Kinesis_20131202.{operation}");
-    let headers = [
-        ("content-type", "application/x-amz-json-1.1"),
-        ("x-amz-target", &target),
-    ];
+    let headers = [("content-type", "application/x-amz-json-1.1"), ("x-amz-target", &target)];
     post(node, &headers, &input.to_string())
 }
 
 /// The answer to a call of SNS, whatever its status. `form` needs no escapes.
 pub(super) fn try_sns(node: SocketAddr, operation: &str, form: &str) -> Answer {
-    let headers = [
-        ("content-type", "application/x-www-form-urlencoded"),
-        ("accept", "application/json"),
-    ];
-    post(
-        node,
-        &headers,
-        &format!("Action={operation}&Version=2010-03-31&{form}"),
-    )
+    let headers =
+        [("content-type", "application/x-www-form-urlencoded"), ("accept", "application/json")];
+    post(node, &headers, &format!("Action={operation}&Version=2010-03-31&{form}"))
 }
 
 /// The output of a call of Kinesis that must succeed.

@@ -15,11 +15,8 @@ const END_LIMIT: Duration = Duration::from_secs(20);
 async fn a_node_that_cannot_write_ends_and_the_others_go_on() {
     let mut cluster = Cluster::start(3);
     let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
-    let client = client_within(
-        balancer.endpoint(),
-        Duration::from_secs(5),
-        Duration::from_secs(30),
-    );
+    let client =
+        client_within(balancer.endpoint(), Duration::from_secs(5), Duration::from_secs(30));
     let url = create(&client, "full.fifo", 30).await;
     let body = |n: usize| format!("{n:05} {}", "z".repeat(1000));
     let mut sent = send_each(&client, &url, (0..5).map(body)).await;
@@ -31,10 +28,7 @@ async fn a_node_that_cannot_write_ends_and_the_others_go_on() {
     assert_eq!(status.code(), Some(1));
     let log = cluster.log(leader);
     let last = log.lines().last().unwrap();
-    assert!(
-        last.starts_with("millrace: ") && last.contains("File too large"),
-        "{last}"
-    );
+    assert!(last.starts_with("millrace: ") && last.contains("File too large"), "{last}");
 
     // With room again, it comes back with all that it had acknowledged.
     cluster.restart(&[leader]);

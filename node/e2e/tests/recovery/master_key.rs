@@ -31,9 +31,7 @@ const RECORD: &str = "confidential-record";
 async fn only_the_files_of_a_node_without_a_key_reveal_anything() {
     let mut cluster = Cluster::describe_only(3);
     for node in 0..3 {
-        SMALL
-            .chunks(2)
-            .for_each(|flag| cluster.set_flag(node, flag[0], Some(flag[1])));
+        SMALL.chunks(2).for_each(|flag| cluster.set_flag(node, flag[0], Some(flag[1])));
     }
     set_keys(&mut cluster, 0, &[OLD]);
     set_keys(&mut cluster, 1, &[NEW]);
@@ -75,9 +73,7 @@ async fn only_the_files_of_a_node_without_a_key_reveal_anything() {
 #[tokio::test(flavor = "multi_thread")]
 async fn data_survives_wrong_keys_and_a_rotation() {
     let mut cluster = Cluster::describe_only(1);
-    SMALL
-        .chunks(2)
-        .for_each(|flag| cluster.set_flag(0, flag[0], Some(flag[1])));
+    SMALL.chunks(2).for_each(|flag| cluster.set_flag(0, flag[0], Some(flag[1])));
     set_keys(&mut cluster, 0, &[OLD]);
     cluster.restart(&[0]);
     let (url, mut sent) = fill(&cluster).await;
@@ -149,33 +145,15 @@ async fn fill(cluster: &Cluster) -> (String, BTreeMap<String, String>) {
     let (node, sqs) = (cluster.addresses()[0], client(&cluster.endpoint(0)));
     let url = create(&sqs, &format!("{NAME}.fifo"), 300).await;
     let tags = (0..40).map(|number| (number.to_string(), ATTRIBUTE.repeat(10)));
-    sqs.tag_queue()
-        .queue_url(&url)
-        .set_tags(Some(tags.collect()))
-        .send()
-        .await
-        .unwrap();
-    let sent = send_each(
-        &sqs,
-        &url,
-        (0..30).map(|n| format!("{n:02}{}", MESSAGE.repeat(6))),
-    )
-    .await;
+    sqs.tag_queue().queue_url(&url).set_tags(Some(tags.collect())).send().await.unwrap();
+    let sent = send_each(&sqs, &url, (0..30).map(|n| format!("{n:02}{}", MESSAGE.repeat(6)))).await;
 
     create(&sqs, "subscriber", 30).await;
     let topic = sns(node, "CreateTopic", "Name=topic");
     let topic = topic["TopicArn"].as_str().unwrap();
     let queue = topic.replace(":sns:", ":sqs:").replace(":topic", ":subscriber");
-    sns(
-        node,
-        "Subscribe",
-        &format!("TopicArn={topic}&Protocol=sqs&Endpoint={queue}"),
-    );
-    sns(
-        node,
-        "Publish",
-        &format!("TopicArn={topic}&Message={}", NOTIFICATION.repeat(300)),
-    );
+    sns(node, "Subscribe", &format!("TopicArn={topic}&Protocol=sqs&Endpoint={queue}"));
+    sns(node, "Publish", &format!("TopicArn={topic}&Message={}", NOTIFICATION.repeat(300)));
 
     create_stream(node, 1);
     let put = json!({"StreamName": STREAM, "PartitionKey": NAME, "Data": record()});
@@ -224,10 +202,7 @@ fn assert_rejected(cluster: &mut Cluster, node: usize, parts: &[&str]) {
     assert!(!cluster.await_end(node, LIMIT).success());
     let log = &cluster.log(node)[logged..];
     assert!(parts.iter().all(|part| log.contains(part)), "{log}");
-    assert!(
-        ![OLD, NEW, "a password"].iter().any(|key| log.contains(key)),
-        "{log}"
-    );
+    assert!(![OLD, NEW, "a password"].iter().any(|key| log.contains(key)), "{log}");
     assert!(files(cluster.data(node)) == before, "files have changed");
 }
 
@@ -236,18 +211,12 @@ fn readable(data: &Path) -> BTreeSet<(&'static str, &'static str)> {
     let mut found = BTreeSet::new();
     for (path, bytes) in files(data) {
         let mut parts = ["wal", "checkpoints", "letters", "journal"].into_iter();
-        let part = parts
-            .find(|part| path.starts_with(data.join(part)))
-            .unwrap_or("other");
+        let part = parts.find(|part| path.starts_with(data.join(part))).unwrap_or("other");
         // Most of a log is zeros, and searching them is slow without optimisation.
         let used: Vec<_> = bytes.chunks(4096).filter(|page| **page != [0; 4096]).collect();
         let text = String::from_utf8_lossy(&used.concat()).into_owned();
         let secrets = [NAME, ATTRIBUTE, MESSAGE, NOTIFICATION, RECORD, OLD, NEW].into_iter();
-        found.extend(
-            secrets
-                .filter(|secret| text.contains(secret))
-                .map(|secret| (part, secret)),
-        );
+        found.extend(secrets.filter(|secret| text.contains(secret)).map(|secret| (part, secret)));
     }
     found
 }

@@ -26,10 +26,7 @@ async fn a_wiped_node_is_rejected_and_a_new_one_joins() {
     assert_eq!(status.code(), Some(1));
     let log = cluster.log(2);
     let last = log.lines().last().unwrap();
-    assert!(
-        last.contains("rejected this node") && last.contains("--renumber"),
-        "{last}"
-    );
+    assert!(last.contains("rejected this node") && last.contains("--renumber"), "{last}");
     let here = client(&cluster.endpoint(1));
     sent.extend(send_each(&here, &url, (5..8).map(|n| n.to_string())).await);
 
@@ -68,10 +65,7 @@ async fn a_joined_node_without_checkpoints_fetches_the_catalog() {
     cluster.kill(new);
     fs::remove_dir_all(cluster.data(new).join("checkpoints")).unwrap();
     cluster.restart(&[new]);
-    assert!(
-        cluster.log(new).contains("the state was fetched"),
-        "nothing was lost"
-    );
+    assert!(cluster.log(new).contains("the state was fetched"), "nothing was lost");
     let there = client(&cluster.endpoint(new));
     let asked = there.get_queue_attributes().queue_url(&url);
     let asked = asked.attribute_names(QueueAttributeName::VisibilityTimeout);
@@ -88,26 +82,16 @@ fn a_lonely_node_founds_no_cluster() {
     assert!(!cluster.is_ready(0));
     let api = cluster.addresses()[0];
 
-    let json = [
-        ("x-amz-target", "AmazonSQS.ListQueues"),
-        ("content-type", "application/x-amz-json-1.0"),
-    ];
+    let json =
+        [("x-amz-target", "AmazonSQS.ListQueues"), ("content-type", "application/x-amz-json-1.0")];
     let answer = raw(api, "POST", "/", &json, b"{}").unwrap();
     assert_eq!(answer.status, 503, "{answer:?}");
     assert!(answer.body.contains("#ServiceUnavailable\""), "{answer:?}");
-    assert!(
-        answer
-            .head
-            .contains("x-amzn-query-error: serviceunavailable;receiver"),
-        "{answer:?}"
-    );
+    assert!(answer.head.contains("x-amzn-query-error: serviceunavailable;receiver"), "{answer:?}");
     let form = [("content-type", "application/x-www-form-urlencoded")];
     let answer = raw(api, "POST", "/", &form, b"Action=ListQueues&Version=2012-11-05").unwrap();
     assert_eq!(answer.status, 503, "{answer:?}");
-    assert!(
-        answer.body.contains("<Code>ServiceUnavailable</Code>"),
-        "{answer:?}"
-    );
+    assert!(answer.body.contains("<Code>ServiceUnavailable</Code>"), "{answer:?}");
     assert!(answer.body.contains("<Type>Receiver</Type>"), "{answer:?}");
     cluster.terminate(0);
 

@@ -108,12 +108,7 @@ pub(crate) async fn receive_exactly(client: &Client, url: &str, sent: &BTreeMap<
     let mut before = String::new();
     while came.len() < sent.len() {
         let messages = receive(client, url, 10, 5).await;
-        assert!(
-            !messages.is_empty(),
-            "{} of {} messages came",
-            came.len(),
-            sent.len()
-        );
+        assert!(!messages.is_empty(), "{} of {} messages came", came.len(), sent.len());
         for message in messages {
             delete(client, url, &message).await;
             let body = message.body.unwrap();

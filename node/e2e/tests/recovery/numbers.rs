@@ -83,11 +83,7 @@ async fn sequence_numbers_rise_over_a_recovery_and_readers_miss_no_new_record() 
     cluster.await_level(0);
     let nodes = cluster.addresses();
     let url = create(&client(&cluster.endpoint(0)), "orders.fifo", 30).await;
-    kinesis(
-        nodes[0],
-        "CreateStream",
-        &json!({"StreamName": "clicks", "ShardCount": 1}),
-    );
+    kinesis(nodes[0], "CreateStream", &json!({"StreamName": "clicks", "ShardCount": 1}));
     write(&cluster, 0, &url, "before").await;
     cluster.await_caught_up();
     cluster.kill(0);
@@ -142,11 +138,7 @@ async fn a_shard_ends_although_its_survivor_has_missed_the_split() {
     cluster.kill(had[1]);
     cluster.restart(&[had[2]]);
     // A child may have lost its majority before it was ever used.
-    let recover = || {
-        cluster
-            .operate(other, &["unsafe-recover", "all", "--empty", "--yes"])
-            .ok()
-    };
+    let recover = || cluster.operate(other, &["unsafe-recover", "all", "--empty", "--yes"]).ok();
     poll::until(LIMIT, "the stream to be recovered", recover).unwrap();
 
     let start =

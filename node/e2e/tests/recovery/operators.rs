@@ -25,10 +25,7 @@ async fn a_lost_majority_is_said_by_status_and_the_log() {
     let well = millrace(&["status", "--server", &server, "--wait"]);
     assert!(well.status.success(), "{}", errors(&well));
     let text = String::from_utf8_lossy(&well.stdout).into_owned();
-    assert!(
-        text.contains("3 of 3 nodes are ready; every group has a leader"),
-        "{text}"
-    );
+    assert!(text.contains("3 of 3 nodes are ready; every group has a leader"), "{text}");
 
     cluster.kill(2);
     let at_risk = poll::until(LIMIT, "the groups to go on without node 3", || {
@@ -53,10 +50,7 @@ async fn a_lost_majority_is_said_by_status_and_the_log() {
     let lost = millrace(&["status", "--server", &server]);
     let text = String::from_utf8_lossy(&lost.stdout).into_owned();
     assert_eq!(lost.status.code(), Some(3), "{text}{}", errors(&lost));
-    assert!(
-        text.contains("no majority: nodes [2, 3] are unreachable"),
-        "{text}"
-    );
+    assert!(text.contains("no majority: nodes [2, 3] are unreachable"), "{text}");
 
     cluster.restart(&[1, 2]);
     poll::until(LIMIT, "the end of the silence", || {
@@ -81,11 +75,7 @@ fn status_waits_for_a_cluster_that_only_starts() {
     cluster.restart(&[0, 1, 2]);
     let out = waiting.wait_with_output().unwrap();
     assert!(out.status.success(), "{}", errors(&out));
-    assert!(
-        errors(&out).contains("cannot reach a node at"),
-        "{}",
-        errors(&out)
-    );
+    assert!(errors(&out).contains("cannot reach a node at"), "{}", errors(&out));
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -107,11 +97,7 @@ async fn groups_have_names_and_rejections_say_what_to_do() {
     // With three nodes and three replicas nobody can take what the fourth place would.
     let stuck = millrace(&["cluster", "--server", &server, "drain", "3", "--wait"]);
     assert_eq!(stuck.status.code(), Some(1));
-    assert!(
-        errors(&stuck).contains("millrace cluster drain 3 --undo"),
-        "{}",
-        errors(&stuck)
-    );
+    assert!(errors(&stuck).contains("millrace cluster drain 3 --undo"), "{}", errors(&stuck));
     let transfer = ["transfer", "orders", "3", "--wait", "--timeout-seconds", "50"];
     let rejected = cluster.operate(0, &transfer).unwrap_err();
     assert!(rejected.contains("node 3 is being drained"), "{rejected}");
@@ -132,9 +118,5 @@ async fn groups_have_names_and_rejections_say_what_to_do() {
         assert!(errors(&out).contains(says), "{server}: {}", errors(&out));
     }
     let out = millrace(&["status", "--admin", &api]);
-    assert!(
-        errors(&out).contains("not a Millrace admin listener"),
-        "{}",
-        errors(&out)
-    );
+    assert!(errors(&out).contains("not a Millrace admin listener"), "{}", errors(&out));
 }

@@ -41,11 +41,7 @@ async fn excess_requests_are_throttled() {
             throttled += 1;
         }
     }
-    assert!(
-        !sent.is_empty() && throttled > 0,
-        "{} of {SENDERS} were taken",
-        sent.len()
-    );
+    assert!(!sent.is_empty() && throttled > 0, "{} of {SENDERS} were taken", sent.len());
     // What was throttled was not taken.
     receive_exactly(&here, &url, &sent).await;
     assert!(cluster.is_ready(0));
@@ -87,11 +83,7 @@ async fn excess_polls_are_throttled() {
 async fn nonsense_gets_an_error_and_does_no_harm() {
     let mut cluster = Cluster::start(1);
     let api = cluster.addresses()[0];
-    let here = client_within(
-        &cluster.endpoint(0),
-        Duration::from_secs(5),
-        Duration::from_secs(20),
-    );
+    let here = client_within(&cluster.endpoint(0), Duration::from_secs(5), Duration::from_secs(20));
     let url = create(&here, "nonsense", 30).await;
 
     nonsense_in_json(api);
@@ -107,53 +99,25 @@ async fn nonsense_gets_an_error_and_does_no_harm() {
 
 fn nonsense_in_json(api: SocketAddr) {
     let long = vec![b'x'; 7 << 20];
-    expect(
-        &json(api, "SendMessage", &long),
-        413,
-        "#RequestEntityTooLargeException\"",
-    );
-    expect(
-        &json(api, "SendMessage", b"{\"QueueUrl\": "),
-        400,
-        "#SerializationException\"",
-    );
-    expect(
-        &json(api, "SendMessage", b"[1, 2]"),
-        400,
-        "#SerializationException\"",
-    );
-    expect(
-        &json(api, "SendMessage", &[0xff; 64]),
-        400,
-        "#SerializationException\"",
-    );
+    expect(&json(api, "SendMessage", &long), 413, "#RequestEntityTooLargeException\"");
+    expect(&json(api, "SendMessage", b"{\"QueueUrl\": "), 400, "#SerializationException\"");
+    expect(&json(api, "SendMessage", b"[1, 2]"), 400, "#SerializationException\"");
+    expect(&json(api, "SendMessage", &[0xff; 64]), 400, "#SerializationException\"");
     let deep = [vec![b'['; 100_000], vec![b']'; 100_000]].concat();
     let deep = [&b"{\"QueueUrl\":"[..], &deep, b"}"].concat();
     expect(&json(api, "SendMessage", &deep), 400, "#SerializationException\"");
-    expect(
-        &json(api, "MakeCoffee", b"{}"),
-        400,
-        "#UnknownOperationException\"",
-    );
+    expect(&json(api, "MakeCoffee", b"{}"), 400, "#UnknownOperationException\"");
 }
 
 fn nonsense_in_forms(api: SocketAddr) {
     let long = vec![b'x'; 7 << 20];
-    expect(
-        &post(api, &[FORM], &long),
-        413,
-        "<Code>RequestEntityTooLarge</Code>",
-    );
+    expect(&post(api, &[FORM], &long), 413, "<Code>RequestEntityTooLarge</Code>");
     expect(
         &post(api, &[FORM], b"Action=MakeCoffee&Version=2012-11-05"),
         400,
         "<Code>InvalidAction</Code>",
     );
-    expect(
-        &post(api, &[FORM], b"Version=2012-11-05"),
-        404,
-        "<UnknownOperationException/>",
-    );
+    expect(&post(api, &[FORM], b"Version=2012-11-05"), 404, "<UnknownOperationException/>");
     expect(&post(api, &[FORM], b"Action=SendMessage&%zz=%"), 400, "<Code>");
     expect(&raw(api, "GET", "/nowhere", &[], b"").unwrap(), 404, "<Unknown");
 }
@@ -161,9 +125,7 @@ fn nonsense_in_forms(api: SocketAddr) {
 fn no_http(api: SocketAddr) {
     let nonsense: [&[u8]; 4] = [
         b"SSH-2.0-OpenSSH_9.9\r\n\r\n",
-        &[
-            0x16, 0x03, 0x01, 0x02, 0x00, 0x01, 0x00, 0x01, 0xfc, 0x0d, 0x0a, 0x0d, 0x0a,
-        ],
+        &[0x16, 0x03, 0x01, 0x02, 0x00, 0x01, 0x00, 0x01, 0xfc, 0x0d, 0x0a, 0x0d, 0x0a],
         b"POST / HTTP/1.1\r\ncontent-length: many\r\n\r\n",
         b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\nthese are no frames at all, but many bytes",
     ];
@@ -177,11 +139,7 @@ fn no_http(api: SocketAddr) {
 }
 
 fn json(api: SocketAddr, operation: &str, body: &[u8]) -> Answer {
-    post(
-        api,
-        &[JSON, ("x-amz-target", &format!("AmazonSQS.{operation}"))],
-        body,
-    )
+    post(api, &[JSON, ("x-amz-target", &format!("AmazonSQS.{operation}"))], body)
 }
 
 fn post(api: SocketAddr, headers: &[(&str, &str)], body: &[u8]) -> Answer {

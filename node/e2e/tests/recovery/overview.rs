@@ -20,11 +20,7 @@ async fn status_shows_nodes_and_groups() {
     };
     for (i, api) in cluster.addresses().iter().enumerate() {
         let cells = row(&table, &api.to_string());
-        assert_eq!(
-            (&cells[0], &cells[4]),
-            (&(i + 1).to_string(), &"ready".to_owned()),
-            "{table}"
-        );
+        assert_eq!((&cells[0], &cells[4]), (&(i + 1).to_string(), &"ready".to_owned()), "{table}");
     }
     let cells = row(&table, "000000000000/us-east-1/shown");
     assert_eq!(cells[1], "queue");

@@ -123,11 +123,7 @@ async fn a_quarantined_catalog_keeps_its_node_out_of_service_until_a_retry() {
     let queue = create(&any, "served", 0).await;
     cluster.await_caught_up();
     cluster.kill(2);
-    std::fs::write(
-        cluster.data(2).join("quarantine").join("0"),
-        b"not what was written",
-    )
-    .unwrap();
+    std::fs::write(cluster.data(2).join("quarantine").join("0"), b"not what was written").unwrap();
     cluster.launch(2);
     cluster.await_listening(2);
 
@@ -135,10 +131,7 @@ async fn a_quarantined_catalog_keeps_its_node_out_of_service_until_a_retry() {
         quarantined(&cluster, 2).into_iter().next()
     });
     let told = told.unwrap();
-    assert_eq!(
-        (&told["group"], &told["cause"]),
-        (&Value::from(0), &Value::from("entry"))
-    );
+    assert_eq!((&told["group"], &told["cause"]), (&Value::from(0), &Value::from("entry")));
     assert!(!cluster.is_ready(2) && cluster.runs(2));
     for i in [0, 1] {
         serves(&cluster, i, &queue).await;
@@ -151,9 +144,8 @@ async fn a_quarantined_catalog_keeps_its_node_out_of_service_until_a_retry() {
 
     // Its data was never touched: nothing has to be sent again.
     tokio::task::block_in_place(|| cluster.operate(2, &["retry", "catalog"])).unwrap();
-    let ready = poll::until(TOLD_LIMIT, "the node to be ready", || {
-        cluster.is_ready(2).then_some(())
-    });
+    let ready =
+        poll::until(TOLD_LIMIT, "the node to be ready", || cluster.is_ready(2).then_some(()));
     ready.unwrap();
     serves(&cluster, 2, &queue).await;
     assert_eq!(quarantined(&cluster, 2), [Value::Null; 0]);
@@ -180,10 +172,7 @@ async fn a_catalog_that_panics_on_one_node_is_quarantined_there_and_the_cluster_
     });
     let told = told.unwrap();
     assert_eq!(told["node"], 3);
-    assert_eq!(
-        (&told["group"], &told["cause"]),
-        (&Value::from(0), &Value::from("entry"))
-    );
+    assert_eq!((&told["group"], &told["cause"]), (&Value::from(0), &Value::from("entry")));
     let reason = told["reason"].as_str().unwrap();
     assert!(reason.contains("a poisoned queue was created"), "{reason}");
     // The other node may have heard of it before the old life had ended.
@@ -216,9 +205,8 @@ async fn a_catalog_that_panics_on_one_node_is_quarantined_there_and_the_cluster_
     })
     .unwrap();
     tokio::task::block_in_place(|| cluster.operate(2, &["retry", "catalog"])).unwrap();
-    let ready = poll::until(TOLD_LIMIT, "the node to be ready", || {
-        cluster.is_ready(2).then_some(())
-    });
+    let ready =
+        poll::until(TOLD_LIMIT, "the node to be ready", || cluster.is_ready(2).then_some(()));
     ready.unwrap();
     for url in [&queue, &poison, &later] {
         serves(&cluster, 2, url).await;
@@ -245,11 +233,7 @@ async fn serves(cluster: &Cluster, i: usize, url: &str) {
     let client = client(&cluster.endpoint(i));
     let sent = send(&client, url, "hello").await;
     let received = receive(&client, url, 10, 5).await;
-    assert!(
-        received
-            .iter()
-            .any(|message| message.message_id.as_deref() == Some(&sent))
-    );
+    assert!(received.iter().any(|message| message.message_id.as_deref() == Some(&sent)));
 }
 
 fn quarantined(cluster: &Cluster, i: usize) -> Vec<Value> {

@@ -19,11 +19,8 @@ async fn without_a_quorum_sends_are_rejected_and_repeated() {
     let mut cluster = Cluster::start(3);
     let url = create(&client(&cluster.endpoint(0)), "quorum", 30).await;
     let alone = cluster.leader_of("quorum");
-    let here = client_within(
-        &cluster.endpoint(alone),
-        Duration::from_secs(30),
-        Duration::from_secs(90),
-    );
+    let here =
+        client_within(&cluster.endpoint(alone), Duration::from_secs(30), Duration::from_secs(90));
     let mut sent = send_each(&here, &url, std::iter::once("before".to_owned())).await;
     let others: Vec<usize> = (0..3).filter(|i| *i != alone).collect();
     others.iter().for_each(|i| cluster.kill(*i));
@@ -68,10 +65,9 @@ async fn are_rejected(api: SocketAddr, url: &str) {
     });
     let [json, query] = rejections;
     let mut first = Duration::MAX;
-    for (rejected, shape) in [
-        (json, "#ServiceUnavailable\""),
-        (query, "<Code>ServiceUnavailable</Code>"),
-    ] {
+    for (rejected, shape) in
+        [(json, "#ServiceUnavailable\""), (query, "<Code>ServiceUnavailable</Code>")]
+    {
         let (answer, after) = rejected.await.unwrap();
         assert_eq!(answer.status, 503, "{answer:?}");
         assert!(answer.body.contains(shape), "{answer:?}");
@@ -88,10 +84,7 @@ async fn are_rejected(api: SocketAddr, url: &str) {
     });
     let (answer, after) = later.await.unwrap();
     assert_eq!(answer.status, 503, "{answer:?}");
-    assert!(
-        after < first / 2,
-        "rejected after {after:?}, the first after {first:?}"
-    );
+    assert!(after < first / 2, "rejected after {after:?}, the first after {first:?}");
 }
 
 /// Requests that wait for a leader take half of what a node works on; the rest is for others.
@@ -136,10 +129,8 @@ fn send_until_taken(api: SocketAddr, url: &str) -> Answer {
 }
 
 fn send_json(api: SocketAddr, url: &str, text: &str) -> Answer {
-    let headers = [
-        ("x-amz-target", "AmazonSQS.SendMessage"),
-        ("content-type", "application/x-amz-json-1.0"),
-    ];
+    let headers =
+        [("x-amz-target", "AmazonSQS.SendMessage"), ("content-type", "application/x-amz-json-1.0")];
     let body =
         serde_json::json!({"QueueUrl": url, "MessageBody": format!("json: {text}")}).to_string();
     raw(api, "POST", "/", &headers, body.as_bytes()).unwrap()
@@ -160,11 +151,8 @@ async fn a_frozen_leader_is_replaced() {
     let url = create(&client(&cluster.endpoint(0)), "frozen.fifo", 30).await;
     let leader = cluster.leader_of("frozen.fifo");
     let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
-    let clients = client_within(
-        balancer.endpoint(),
-        Duration::from_secs(3),
-        Duration::from_secs(30),
-    );
+    let clients =
+        client_within(balancer.endpoint(), Duration::from_secs(3), Duration::from_secs(30));
     let awake = client(&cluster.endpoint((leader + 1) % 3));
     let mut sent = send_each(&clients, &url, (0..20).map(|n| format!("{n:05}"))).await;
 

@@ -36,9 +36,8 @@ fn a_node_whose_seeds_are_silent_waits_for_them_and_joins_when_they_answer() {
 
     cluster.restart(&[0, 1, 2]);
     cluster.await_launched(new);
-    let ids: Vec<String> = (0..4)
-        .map(|i| cluster.status(i)["cluster"].as_str().unwrap().to_owned())
-        .collect();
+    let ids: Vec<String> =
+        (0..4).map(|i| cluster.status(i)["cluster"].as_str().unwrap().to_owned()).collect();
     assert!(ids.iter().all(|id| *id == ids[0]), "{ids:?}");
     assert_eq!(cluster.status(0)["nodes"].as_array().map(Vec::len), Some(4));
 }
@@ -54,11 +53,7 @@ fn a_node_with_wrong_seeds_says_what_is_wrong_with_each() {
     cluster.set_flag(new, "--bootstrap-expect", Some("1"));
     cluster.launch(new);
     cluster.await_listening(new);
-    let words = [
-        "nosuchhost.invalid:4567 (",
-        "Millrace peer listener",
-        &api.to_string(),
-    ];
+    let words = ["nosuchhost.invalid:4567 (", "Millrace peer listener", &api.to_string()];
     await_reason(&cluster, new, &words);
 }
 
@@ -85,10 +80,7 @@ fn a_node_that_finds_another_cluster_among_its_seeds_says_so() {
     .unwrap();
     assert!(cluster.log(1).contains("this seed belongs to another cluster"));
     let (_, metrics) = cluster.admin_says(1, "/metrics");
-    assert!(
-        metrics.contains("\nmillrace_seeds_of_other_clusters 1\n"),
-        "{metrics}"
-    );
+    assert!(metrics.contains("\nmillrace_seeds_of_other_clusters 1\n"), "{metrics}");
 }
 
 #[test]
@@ -96,14 +88,9 @@ fn what_cluster_add_prints_joins_the_cluster() {
     let mut cluster = Cluster::start(1);
     let new = cluster.add(&[]);
     let server = cluster.peer(0).to_string();
-    let out = millrace_command()
-        .args(["cluster", "add", "--server", &server])
-        .output()
-        .unwrap();
+    let out = millrace_command().args(["cluster", "add", "--server", &server]).output().unwrap();
     let text = String::from_utf8(out.stdout).unwrap();
-    let told = text
-        .lines()
-        .find_map(|line| line.trim().strip_prefix("millrace "));
+    let told = text.lines().find_map(|line| line.trim().strip_prefix("millrace "));
     let told = told.unwrap_or_else(|| panic!("no command in {text}"));
     assert!(told.contains(" --join "), "{told}");
     cluster.start_as_told(new, told);

@@ -15,40 +15,15 @@ fn a_node_does_not_start_with_senseless_settings() {
     let directory = tempfile::tempdir().unwrap();
     let data = directory.path().join("data");
     let data = data.to_str().unwrap();
-    assert_says(
-        &rejected(&["server", "--data-dir", data]),
-        &["--node-id is missing"],
-    );
-    assert_says(
-        &rejected(&["server", "--node-id", "1"]),
-        &["--data-dir is missing"],
-    );
+    assert_says(&rejected(&["server", "--data-dir", data]), &["--node-id is missing"]);
+    assert_says(&rejected(&["server", "--node-id", "1"]), &["--data-dir is missing"]);
     let zero = ["server", "--node-id", "0", "--data-dir", data];
     assert_says(&rejected(&zero), &["--node-id must be at least 1"]);
-    let alone = [
-        "server",
-        "--node-id",
-        "1",
-        "--data-dir",
-        data,
-        "--seeds",
-        "127.0.0.1:1",
-    ];
+    let alone = ["server", "--node-id", "1", "--data-dir", data, "--seeds", "127.0.0.1:1"];
     assert_says(&rejected(&alone), &["--advertise is missing"]);
-    let election = [
-        "server",
-        "--node-id",
-        "1",
-        "--data-dir",
-        data,
-        "--election-min-ms",
-        "10",
-    ];
+    let election = ["server", "--node-id", "1", "--data-dir", data, "--election-min-ms", "10"];
     assert_says(&rejected(&election), &["--election-min-ms"]);
-    assert!(
-        !Path::new(data).exists(),
-        "a rejected node has made its directory"
-    );
+    assert!(!Path::new(data).exists(), "a rejected node has made its directory");
 }
 
 /// Each of these was taken once: a number wrapped, was raised to the least that works, or a second
@@ -94,16 +69,10 @@ fn a_node_does_not_start_in_a_directory_that_is_none() {
     let cluster = Cluster::describe_only(1);
     let data = cluster.data(0);
     fs::write(data, "a file").unwrap();
-    assert_says(
-        &rejected_in_place(&cluster),
-        &["data directory", data.to_str().unwrap()],
-    );
+    assert_says(&rejected_in_place(&cluster), &["data directory", data.to_str().unwrap()]);
     let below = data.join("below");
     let arguments = replaced(&cluster, "--data-dir", below.to_str().unwrap());
-    assert_says(
-        &rejected(&arguments),
-        &["data directory", below.to_str().unwrap()],
-    );
+    assert_says(&rejected(&arguments), &["data directory", below.to_str().unwrap()]);
     assert_eq!(fs::read_to_string(data).unwrap(), "a file");
 }
 
@@ -112,19 +81,13 @@ fn a_node_does_not_start_in_a_directory_of_another() {
     let mut cluster = Cluster::start(1);
     let in_use = rejected_in_place(&cluster);
     assert_says(&in_use, &["in use by another process"]);
-    assert!(
-        cluster.is_ready(0),
-        "the node that has the directory was disturbed"
-    );
+    assert!(cluster.is_ready(0), "the node that has the directory was disturbed");
 
     // Its ports are taken as well, which only shows if the directory is free.
     let elsewhere = tempfile::tempdir().unwrap();
     let moved = replaced(&cluster, "--data-dir", elsewhere.path().to_str().unwrap());
     let port = cluster.addresses()[0].to_string();
-    assert_says(
-        &rejected(&moved),
-        &["cannot listen on", &port, "ddress already in use"],
-    );
+    assert_says(&rejected(&moved), &["cannot listen on", &port, "ddress already in use"]);
 
     cluster.terminate(0);
     let another = replaced(&cluster, "--node-id", "7");
@@ -143,19 +106,9 @@ fn a_node_does_not_start_with_files_of_a_newer_version() {
     changed(&cluster, &identity, newer.as_bytes(), &["node.json", "format 9"]);
 
     let log = cluster.data(0).join("wal/wal.id");
-    changed(
-        &cluster,
-        &log,
-        &newer_version(&log),
-        &["wal.id", "format version 9"],
-    );
+    changed(&cluster, &log, &newer_version(&log), &["wal.id", "format version 9"]);
     let segment = first_segment(&cluster);
-    changed(
-        &cluster,
-        &segment,
-        &newer_version(&segment),
-        &[".wal", "format version 9"],
-    );
+    changed(&cluster, &segment, &newer_version(&segment), &[".wal", "format version 9"]);
     cluster.restart(&[0]);
 }
 
@@ -201,15 +154,9 @@ fn newer_version(file: &Path) -> Vec<u8> {
 
 fn first_segment(cluster: &Cluster) -> PathBuf {
     let directory = cluster.data(0).join("wal");
-    let mut files: Vec<_> = fs::read_dir(directory)
-        .unwrap()
-        .map(|e| e.unwrap().path())
-        .collect();
+    let mut files: Vec<_> = fs::read_dir(directory).unwrap().map(|e| e.unwrap().path()).collect();
     files.sort();
-    files
-        .into_iter()
-        .find(|file| file.extension().is_some_and(|e| e == "wal"))
-        .unwrap()
+    files.into_iter().find(|file| file.extension().is_some_and(|e| e == "wal")).unwrap()
 }
 
 /// The command line of the first node with another value of a flag.
@@ -245,11 +192,7 @@ fn rejected<S: AsRef<std::ffi::OsStr>>(arguments: &[S]) -> String {
     }
     let out = child.wait_with_output().unwrap();
     let says = String::from_utf8_lossy(&out.stderr).into_owned();
-    assert!(
-        out.status.code().is_some_and(|code| code != 0),
-        "{}: {says}",
-        out.status
-    );
+    assert!(out.status.code().is_some_and(|code| code != 0), "{}: {says}", out.status);
     assert!(!says.contains("panicked"), "{says}");
     says
 }
@@ -258,9 +201,6 @@ fn rejected<S: AsRef<std::ffi::OsStr>>(arguments: &[S]) -> String {
 fn assert_says(errors: &str, words: &[&str]) {
     let last = errors.lines().last().unwrap_or_default();
     for word in words {
-        assert!(
-            last.starts_with("millrace: ") && last.contains(word),
-            "no {word:?} in: {errors}"
-        );
+        assert!(last.starts_with("millrace: ") && last.contains(word), "no {word:?} in: {errors}");
     }
 }

@@ -30,9 +30,7 @@ pub(super) fn group(cluster: &Cluster, asked: usize, queue: &str) -> Value {
 
 pub(super) fn replicas(group: &Value) -> Vec<usize> {
     let replicas = group["replicas"].as_array().into_iter().flatten();
-    replicas
-        .filter_map(|node| Some(node.as_u64()? as usize - 1))
-        .collect()
+    replicas.filter_map(|node| Some(node.as_u64()? as usize - 1)).collect()
 }
 
 /// Waits until a queue has three replicas that answer, a leader, and nothing on its way.
@@ -55,10 +53,7 @@ async fn a_queue_goes_on_with_the_only_replica_that_is_left() {
     cluster.await_caught_up();
     cluster.await_level(0);
     let rejected = cluster.operate(0, &["unsafe-recover", "bereft", "--yes"]);
-    assert!(
-        rejected.as_ref().is_err_and(|e| e.contains("has a majority")),
-        "{rejected:?}"
-    );
+    assert!(rejected.as_ref().is_err_and(|e| e.contains("has a majority")), "{rejected:?}");
 
     let had = replicas(&group(&cluster, 0, "bereft"));
     let survivor = had[2];
@@ -66,24 +61,13 @@ async fn a_queue_goes_on_with_the_only_replica_that_is_left() {
     cluster.kill(had[1]);
     let other = (0..5).find(|node| !had.contains(node)).unwrap();
     let here = client_within(&cluster.endpoint(other), CALL_LIMIT, CALL_LIMIT);
-    let stuck = here
-        .send_message()
-        .queue_url(&url)
-        .message_body("lost")
-        .send()
-        .await;
+    let stuck = here.send_message().queue_url(&url).message_body("lost").send().await;
     assert!(stuck.is_err(), "two of three replicas are gone: {stuck:?}");
     let planned = cluster.operate(other, &["unsafe-recover", "bereft", "--dry-run"]);
     assert!(planned.is_ok(), "{planned:?}");
-    assert_eq!(
-        replicas(&group(&cluster, other, "bereft")),
-        had,
-        "nothing was done"
-    );
+    assert_eq!(replicas(&group(&cluster, other, "bereft")), had, "nothing was done");
 
-    cluster
-        .operate(other, &["unsafe-recover", "bereft", "--yes"])
-        .unwrap();
+    cluster.operate(other, &["unsafe-recover", "bereft", "--yes"]).unwrap();
     let here = client(&cluster.endpoint(other));
     let more = send_each(&here, &url, bodies("after")).await;
     await_whole(&cluster, other, "bereft");
@@ -181,14 +165,10 @@ async fn a_cluster_goes_on_with_the_only_node_that_is_left() {
     recover_all(&cluster, 0);
     let rejected = cluster.operate(0, &["unsafe-recover", "never-used", "--yes"]);
     assert!(
-        rejected
-            .as_ref()
-            .is_err_and(|said| said.contains("nothing to recover from")),
+        rejected.as_ref().is_err_and(|said| said.contains("nothing to recover from")),
         "{rejected:?}"
     );
-    cluster
-        .operate(0, &["unsafe-recover", "all", "--empty", "--yes"])
-        .unwrap();
+    cluster.operate(0, &["unsafe-recover", "all", "--empty", "--yes"]).unwrap();
     let here = client(&cluster.endpoint(0));
     let of_unused = send_each(&here, &unused, bodies("first")).await;
     let mut all = sent;
@@ -196,10 +176,7 @@ async fn a_cluster_goes_on_with_the_only_node_that_is_left() {
     let new = create(&here, "new-epoch", 30).await;
     let of_new = send_each(&here, &new, bodies("new")).await;
     let number = group(&cluster, 0, "new-epoch")["id"].as_u64().unwrap();
-    assert!(
-        number >= 1 << 32,
-        "group {number} may have been another one's number"
-    );
+    assert!(number >= 1 << 32, "group {number} may have been another one's number");
 
     // The lost ones come back and are a majority of the old catalog. They give that up, and join.
     cluster.restart(&[1, 2]);

@@ -98,8 +98,7 @@ fn put(cluster: &Cluster, mib: u64) {
 
 fn sent_bytes(cluster: &Cluster, node: usize) -> u64 {
     let (_, page) = cluster.admin_says(node, "/metrics");
-    let value = page
-        .lines()
-        .find_map(|line| line.strip_prefix("millrace_snapshot_sent_bytes_total "));
+    let value =
+        page.lines().find_map(|line| line.strip_prefix("millrace_snapshot_sent_bytes_total "));
     value.unwrap().parse().unwrap()
 }

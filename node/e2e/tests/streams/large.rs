@@ -15,11 +15,8 @@ fn a_record_that_exceeds_a_segment_outlasts_all_nodes() {
     until_active(node);
     // With its key, it has exactly 10 MiB.
     let data = "YWJj".repeat((10 << 20) / 3);
-    let put = call(
-        node,
-        "PutRecord",
-        &json!({"StreamName": STREAM, "PartitionKey": "k", "Data": data}),
-    );
+    let put =
+        call(node, "PutRecord", &json!({"StreamName": STREAM, "PartitionKey": "k", "Data": data}));
 
     (0..3).for_each(|node| cluster.kill(node));
     cluster.restart(&[0, 1, 2]);

@@ -26,10 +26,7 @@ fn shards_follow_the_load() {
     let cluster = Cluster::start_with(3, &flags);
     let nodes = cluster.addresses();
     call(nodes[0], "CreateStream", &json!({ "StreamName": STREAM }));
-    poll::until(LIMIT, "the first shards", || {
-        (open(nodes[1]) == AT_FIRST).then_some(())
-    })
-    .unwrap();
+    poll::until(LIMIT, "the first shards", || (open(nodes[1]) == AT_FIRST).then_some(())).unwrap();
 
     let mut put = 0;
     let mut put_some = |count| {

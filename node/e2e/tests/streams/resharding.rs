@@ -52,10 +52,7 @@ fn scale(node: SocketAddr, count: usize) {
         slowest = slowest.max(sent.elapsed());
     }
     scaling.join().unwrap();
-    println!(
-        "to {count} shards in {:.1?}; slowest put {slowest:.1?}",
-        began.elapsed()
-    );
+    println!("to {count} shards in {:.1?}; slowest put {slowest:.1?}", began.elapsed());
 }
 
 fn shards(node: SocketAddr) -> Vec<Value> {

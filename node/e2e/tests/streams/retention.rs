@@ -13,11 +13,7 @@ fn a_quiet_shard_has_a_new_retention_when_the_call_returns() {
     let cluster = Cluster::start(1);
     let node = cluster.addresses()[0];
     create_stream(node, 1);
-    call(
-        node,
-        "PutRecord",
-        &json!({"StreamName": STREAM, "PartitionKey": "k", "Data": "YWJj"}),
-    );
+    call(node, "PutRecord", &json!({"StreamName": STREAM, "PartitionKey": "k", "Data": "YWJj"}));
     let longer = json!({"StreamName": STREAM, "RetentionPeriodHours": 777});
     call(node, "IncreaseStreamRetentionPeriod", &longer);
     assert_is_logged(cluster, 0, 777);
@@ -42,11 +38,7 @@ fn a_read_brings_a_shard_the_retention_that_it_has_missed() {
     let failed = post(other, "application/x-amz-json-1.1", target, &longer);
     assert_eq!(failed.status, 503, "{failed:?}");
     cluster.restart(&[home]);
-    let summary = call(
-        nodes[home],
-        "DescribeStreamSummary",
-        &json!({"StreamName": STREAM}),
-    );
+    let summary = call(nodes[home], "DescribeStreamSummary", &json!({"StreamName": STREAM}));
     assert_eq!(summary["StreamDescriptionSummary"]["RetentionPeriodHours"], 777);
 
     let latest = json!({"StreamName": STREAM, "ShardId": "shardId-000000000000",
@@ -95,10 +87,8 @@ fn set_archive(cluster: &Cluster, policy: &str) {
 fn notify(cluster: &Cluster, action: &str) {
     let signed = "AWS4-HMAC-SHA256 Credential=test/20260101/us-east-1/sns/aws4_request, \
                   SignedHeaders=host, Signature=00";
-    let headers = [
-        ("content-type", "application/x-www-form-urlencoded"),
-        ("authorization", signed),
-    ];
+    let headers =
+        [("content-type", "application/x-www-form-urlencoded"), ("authorization", signed)];
     let form = format!("Version=2010-03-31&Action={action}");
     let answer = raw(cluster.addresses()[0], "POST", "/", &headers, form.as_bytes()).unwrap();
     assert_eq!(answer.status, 200, "{answer:?}");

@@ -26,11 +26,7 @@ fn data(number: usize) -> String {
 #[test]
 fn records_in_linked_segments_outlast_all_nodes() {
     Load::Busy.reserve();
-    let flags = [
-        "--segment-bytes=4194304",
-        "--checkpoint-bytes=8388608",
-        "--unlimited-shards",
-    ];
+    let flags = ["--segment-bytes=4194304", "--checkpoint-bytes=8388608", "--unlimited-shards"];
     let mut cluster = Cluster::start_with(3, &flags);
     let node = cluster.addresses()[0];
     create_stream(node, 1);
@@ -38,11 +34,7 @@ fn records_in_linked_segments_outlast_all_nodes() {
     for first in (0..count).step_by(500) {
         let record = |number| json!({"PartitionKey": "k", "Data": data(number)});
         let records: Vec<Value> = (first..first + 500).map(record).collect();
-        let put = call(
-            node,
-            "PutRecords",
-            &json!({"StreamName": STREAM, "Records": records}),
-        );
+        let put = call(node, "PutRecords", &json!({"StreamName": STREAM, "Records": records}));
         assert_eq!(put["FailedRecordCount"], 0);
     }
     let deadline = Instant::now() + Duration::from_secs(120);
@@ -56,10 +48,7 @@ fn records_in_linked_segments_outlast_all_nodes() {
     (0..3).for_each(|node| cluster.kill(node));
     // A slow follower may have needed a snapshot, which is copied.
     let copied = [0, 1, 2].map(|node| bytes_in(&cluster.data(node).join("letters")));
-    assert!(
-        copied.iter().filter(|bytes| **bytes < 4 << 20).count() >= 2,
-        "{copied:?}"
-    );
+    assert!(copied.iter().filter(|bytes| **bytes < 4 << 20).count() >= 2, "{copied:?}");
     cluster.restart(&[0, 1, 2]);
     let start = json!({"StreamName": STREAM, "ShardId": "0", "ShardIteratorType": "TRIM_HORIZON"});
     let (mut iterator, mut next) = (call(node, "GetShardIterator", &start), 0);

@@ -20,12 +20,7 @@ fn keys_are_secret_and_nothing_is_overwritten() {
     assert!(said.contains("--api-tls-dir"), "{said}");
     let said = certs(&dir, &["operator"]).unwrap();
     assert!(said.contains("--tls-dir"), "{said}");
-    for key in [
-        "ca.key",
-        "host/tls.key",
-        "api-_.example.com/tls.key",
-        "operator/tls.key",
-    ] {
+    for key in ["ca.key", "host/tls.key", "api-_.example.com/tls.key", "operator/tls.key"] {
         let mode = std::fs::metadata(dir.join(key)).unwrap().permissions().mode();
         assert_eq!(mode & 0o777, 0o600, "{key}");
     }
@@ -45,9 +40,7 @@ fn a_server_needs_certificates_or_the_word_that_it_does_without() {
     let data = directory.path().join("data");
     let server = || {
         let mut command = millrace_command();
-        command
-            .args(["server", "--node-id", "1", "--data-dir"])
-            .arg(&data);
+        command.args(["server", "--node-id", "1", "--data-dir"]).arg(&data);
         command
     };
     let rejected = run(&mut server()).unwrap_err();

@@ -16,11 +16,7 @@ const RELOAD_LIMIT: Duration = Duration::from_secs(30);
 /// From nodes without certificates to nodes that ask for them, one after the other.
 #[test]
 fn a_running_cluster_changes_over_to_certificates() {
-    let Secure {
-        mut cluster,
-        authority,
-        operator,
-    } = Secure::describe();
+    let Secure { mut cluster, authority, operator } = Secure::describe();
     cluster.restart(&[0, 1, 2]);
     smoke(&cluster, 0);
     let directories: Vec<_> = (0..3).map(|i| authority.node(&Cluster::host(i))).collect();
@@ -34,11 +30,7 @@ fn a_running_cluster_changes_over_to_certificates() {
             smoke(&cluster, (i + 1) % 3);
         }
     }
-    let secure = Secure {
-        cluster,
-        authority,
-        operator,
-    };
+    let secure = Secure { cluster, authority, operator };
     let status = secure.status(0);
     assert_eq!(status["nodes"].as_array().map(Vec::len), Some(3));
     assert_eq!(secure.cluster.admin_says(0, "/status").0, 403);
@@ -47,11 +39,7 @@ fn a_running_cluster_changes_over_to_certificates() {
 /// An authority is replaced: nodes that go on must take the new one for good, too.
 #[tokio::test(flavor = "multi_thread")]
 async fn new_certificates_take_effect_without_a_restart() {
-    let Secure {
-        mut cluster,
-        authority: _authority,
-        operator,
-    } = Secure::start();
+    let Secure { mut cluster, authority: _authority, operator } = Secure::start();
     let expiry = expiry(&cluster, &operator).await;
     let next = Authority::new(&cluster.directory().join("next"), super::NAME);
     let new = next.node(&Cluster::host(2));
@@ -92,13 +80,9 @@ async fn expiry(cluster: &Cluster, operator: &Path) -> f64 {
     let net = Stranger::showing(operator);
     let admin = cluster.admin(0).to_string();
     let page = get(&*net, &admin, "/metrics").await.unwrap();
-    let value = page
-        .lines()
-        .find_map(|line| line.strip_prefix("millrace_certificate_expiry_seconds "));
-    let value: f64 = value
-        .unwrap_or_else(|| panic!("no expiry in {page}"))
-        .parse()
-        .unwrap();
+    let value =
+        page.lines().find_map(|line| line.strip_prefix("millrace_certificate_expiry_seconds "));
+    let value: f64 = value.unwrap_or_else(|| panic!("no expiry in {page}")).parse().unwrap();
     let year = Env::real().unwrap().clock.now().0 as f64 / 1000.0 + 365.0 * 86_400.0;
     assert!((value - year).abs() < 3_600.0, "{value} is not a year from now");
     value

@@ -21,14 +21,7 @@ pub(super) async fn call(net: &dyn Net, server: &str, open: &Open, frame: Frame)
     let asking = async {
         let (mut stream, opened) = connect(net, server, open).await.unwrap();
         assert_eq!(opened.rejection, "");
-        write(
-            &mut stream,
-            &Frames {
-                frames: vec![frame],
-            },
-        )
-        .await
-        .unwrap();
+        write(&mut stream, &Frames { frames: vec![frame] }).await.unwrap();
         loop {
             // A keepalive has no frames.
             if let Some(reply) = read::<Frames>(&mut stream).await?.frames.pop() {
@@ -36,9 +29,7 @@ pub(super) async fn call(net: &dyn Net, server: &str, open: &Open, frame: Frame)
             }
         }
     };
-    tokio::time::timeout(TIMEOUT, asking)
-        .await
-        .expect("an answer in time")
+    tokio::time::timeout(TIMEOUT, asking).await.expect("an answer in time")
 }
 
 async fn connect(net: &dyn Net, server: &str, open: &Open) -> Option<(Box<dyn Stream>, Opened)> {

@@ -55,11 +55,7 @@ impl Third {
     async fn is_answered(&self, body: Body) -> bool {
         let net = Stranger::showing(&self.secure.node_directory(2));
         let server = self.secure.cluster.peer(0).to_string();
-        let frame = Frame {
-            call: 1,
-            group: 77,
-            body: Some(body),
-        };
+        let frame = Frame { call: 1, group: 77, body: Some(body) };
         let open = self.opening("3", &self.third);
         direct::call(&*net, &server, &open, frame).await.is_some()
     }
@@ -75,10 +71,7 @@ impl Third {
     }
 
     async fn hello(&self, node: NodeRecord) -> Result<(), Status> {
-        let request = HelloRequest {
-            node: node.encode_to_vec().into(),
-            ..Default::default()
-        };
+        let request = HelloRequest { node: node.encode_to_vec().into(), ..Default::default() };
         self.client.clone().hello(request).await.map(drop)
     }
 
@@ -87,10 +80,7 @@ impl Third {
             cluster: self.cluster.clone(),
             to: 1,
             group: 77,
-            vote: Some(Vote {
-                node: leader,
-                ..Default::default()
-            }),
+            vote: Some(Vote { node: leader, ..Default::default() }),
             ..Default::default()
         };
         self.client.clone().offer_snapshot(offer).await.map(drop)
@@ -131,15 +121,9 @@ async fn a_node_cannot_pass_for_another_one() {
     rejected(node.hello(at(third, &node.mark_of_second)).await);
 
     // There is no such group, which only those hear who may ask.
-    assert_ne!(
-        node.offer_snapshot(3).await.unwrap_err().code(),
-        Code::PermissionDenied
-    );
+    assert_ne!(node.offer_snapshot(3).await.unwrap_err().code(), Code::PermissionDenied);
     rejected(node.offer_snapshot(2).await);
-    assert_ne!(
-        node.read_snapshot(3).await.unwrap_err().code(),
-        Code::PermissionDenied
-    );
+    assert_ne!(node.read_snapshot(3).await.unwrap_err().code(), Code::PermissionDenied);
     rejected(node.read_snapshot(2).await);
 }
 
@@ -159,30 +143,14 @@ async fn a_node_below_the_oldest_level_is_rejected() {
 
 /// The calls that name their sender.
 fn calls_of(node: u64) -> [Body; 5] {
-    let vote = Some(Vote {
-        node,
-        ..Default::default()
-    });
-    let ballot = pb::Ballot {
-        vote,
-        ..Default::default()
-    };
+    let vote = Some(Vote { node, ..Default::default() });
+    let ballot = pb::Ballot { vote, ..Default::default() };
     [
-        Body::Append(pb::Append {
-            vote,
-            ..Default::default()
-        }),
+        Body::Append(pb::Append { vote, ..Default::default() }),
         Body::Vote(ballot),
         Body::PreVote(ballot),
-        Body::Transfer(pb::Transfer {
-            from: vote,
-            ..Default::default()
-        }),
-        Body::NodeHeartbeat(pb::NodeHeartbeat {
-            node,
-            run: 1,
-            ..Default::default()
-        }),
+        Body::Transfer(pb::Transfer { from: vote, ..Default::default() }),
+        Body::NodeHeartbeat(pb::NodeHeartbeat { node, run: 1, ..Default::default() }),
     ]
 }
 
@@ -198,8 +166,5 @@ async fn a_node_cannot_speak_for_another_one_on_its_own_stream() {
 fn rejected(answer: Result<(), Status>) {
     let rejection = answer.unwrap_err();
     assert_eq!(rejection.code(), Code::PermissionDenied, "{rejection:?}");
-    assert!(
-        rejection.message().contains("the certificate is not for"),
-        "{rejection:?}"
-    );
+    assert!(rejection.message().contains("the certificate is not for"), "{rejection:?}");
 }

@@ -40,11 +40,7 @@ impl Secure {
         let cluster = Cluster::describe_apart(3);
         let authority = Authority::new(&cluster.directory().join("certificates"), NAME);
         let operator = authority.operator();
-        Secure {
-            cluster,
-            authority,
-            operator,
-        }
+        Secure { cluster, authority, operator }
     }
 
     /// The directory of node `i`'s certificate.
@@ -82,17 +78,12 @@ fn a_cluster_with_certificates_works_and_obeys_operators() {
     let status = secure.status(0);
     assert_eq!(status["nodes"].as_array().map(Vec::len), Some(3));
     let all_answer = |node: &serde_json::Value| node["alive"] == true;
-    assert!(
-        status["nodes"].as_array().unwrap().iter().all(all_answer),
-        "{status}"
-    );
+    assert!(status["nodes"].as_array().unwrap().iter().all(all_answer), "{status}");
 
     // Each of these takes nodes that ask one another.
     let server = secure.cluster.peer(0).to_string();
     for next in ["2", "3", "1"] {
-        let transfer = [
-            "cluster", "--server", &server, "transfer", "catalog", next, "--wait",
-        ];
+        let transfer = ["cluster", "--server", &server, "transfer", "catalog", next, "--wait"];
         // Right after the start, no other node may have caught up yet.
         let moved = || millrace(&transfer, &secure.operator).ok().map(drop);
         poll::until(LIMIT, "the catalog's leader to change", moved).unwrap();

@@ -52,9 +52,7 @@ async fn call(net: Arc<dyn Net>, server: &str, path: &str) -> Result<(), Status>
         let codec = ProstCodec::<(), ()>::default();
         client.unary(Request::new(()), path, codec).await.map(drop)
     };
-    tokio::time::timeout(TIMEOUT, calling)
-        .await
-        .expect("an answer in time")
+    tokio::time::timeout(TIMEOUT, calling).await.expect("an answer in time")
 }
 
 /// A certificate of the cluster that has expired.
@@ -84,42 +82,24 @@ async fn without_a_certificate_of_the_cluster_nothing_is_learned() {
         ("no certificate", Stranger::anonymous()),
         ("a foreign node", Stranger::showing(&foreign.node("127.0.0.1"))),
         ("a foreign operator", Stranger::showing(&foreign.operator())),
-        (
-            "an expired certificate",
-            Stranger::showing(expired(&secure.authority).path()),
-        ),
+        ("an expired certificate", Stranger::showing(expired(&secure.authority).path())),
     ];
-    let (peer, admin) = (
-        secure.cluster.peer(0).to_string(),
-        secure.cluster.admin(0).to_string(),
-    );
-    let pages: Vec<&str> = PAGES
-        .split(".route(\"")
-        .skip(1)
-        .filter_map(|rest| rest.split('"').next())
-        .collect();
+    let (peer, admin) = (secure.cluster.peer(0).to_string(), secure.cluster.admin(0).to_string());
+    let pages: Vec<&str> =
+        PAGES.split(".route(\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
     assert!(pages.contains(&"/status"), "{pages:?}");
     for (who, net) in strangers {
         assert_eq!(direct::open(&*net, &peer, &Open::default()).await, None, "{who}");
         for path in [PEERS, ADMIN, BACKUP].into_iter().flat_map(operations) {
             let rejected = call(net.clone(), &peer, &path).await.unwrap_err();
             // The connection ends: there is no answer of the service, not even a rejection.
-            assert!(
-                std::error::Error::source(&rejected).is_some(),
-                "{who}, {path}: {rejected:?}"
-            );
-            assert!(
-                !format!("{rejected:?}").contains(&id),
-                "{who}, {path}: {rejected:?}"
-            );
+            assert!(std::error::Error::source(&rejected).is_some(), "{who}, {path}: {rejected:?}");
+            assert!(!format!("{rejected:?}").contains(&id), "{who}, {path}: {rejected:?}");
         }
         for page in &pages {
             let answer = get(&*net, &admin, page).await;
             let text = answer.unwrap_or_default();
-            assert!(
-                !text.contains(&id) && !text.contains("127.0.0.2"),
-                "{who}, {page}: {text}"
-            );
+            assert!(!text.contains(&id) && !text.contains("127.0.0.2"), "{who}, {page}: {text}");
             let is_told = text.starts_with("HTTP/1.1 200");
             let is_health = page.starts_with("/health/") && who == "plain HTTP";
             assert_eq!(is_told, is_health, "{who}, {page}: {text}");
@@ -163,11 +143,7 @@ async fn a_node_may_ask_only_for_what_nodes_pass_on() {
     let of_a_queue = TransferRequest { group: 77, node: 2 };
     assert!(admin.transfer(of_a_queue).await.is_err_and(is_denied));
     for here in [false, true] {
-        let retry = RetryRequest {
-            group: Some(77),
-            here,
-            ..Default::default()
-        };
+        let retry = RetryRequest { group: Some(77), here, ..Default::default() };
         assert_eq!(admin.retry(retry).await.is_err_and(is_denied), !here);
     }
 }
@@ -181,9 +157,6 @@ async fn open_metrics_open_nothing_else() {
     let admin = secure.cluster.admin(0).to_string();
     for (page, status) in [("/metrics", 200), ("/status", 403), ("/metrics/../status", 404)] {
         let answer = get(&*Stranger::plain(), &admin, page).await.unwrap();
-        assert!(
-            answer.starts_with(&format!("HTTP/1.1 {status}")),
-            "{page}: {answer}"
-        );
+        assert!(answer.starts_with(&format!("HTTP/1.1 {status}")), "{page}: {answer}");
     }
 }

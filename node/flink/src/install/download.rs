@@ -42,8 +42,7 @@ impl Artifact {
                 fs::write(&list, format!("{requirement} --hash=sha256:{sha256}\n"))?;
                 let mut pip = Command::new("python3");
                 pip.args(["-m", "pip", "download", "--no-deps", "--no-cache-dir"]);
-                pip.args(["--disable-pip-version-check", "--require-hashes", "-r"])
-                    .arg(list);
+                pip.args(["--disable-pip-version-check", "--require-hashes", "-r"]).arg(list);
                 execute(pip.current_dir(scratch)).context(failed("python3-pip"))?;
             }
             (None, Origin::Maven(directory)) => {
@@ -76,8 +75,7 @@ pub(super) fn unpack(archive: &Path, scratch: &Path) -> anyhow::Result<PathBuf> 
         return Ok(lib);
     }
     let mut tar = Command::new("tar");
-    tar.args(["--no-same-owner", "--strip-components=1", "-xzf"])
-        .arg(archive);
+    tar.args(["--no-same-owner", "--strip-components=1", "-xzf"]).arg(archive);
     execute(tar.current_dir(scratch))?;
     Ok(scratch.join("deps/lib"))
 }

@@ -67,11 +67,7 @@ pub struct Flags {
     #[arg(long, value_name = "DIRECTORY")]
     from: Option<PathBuf>,
     /// The URL of a mirror of Maven Central.
-    #[arg(
-        long,
-        value_name = "URL",
-        default_value = "https://repo.maven.apache.org/maven2"
-    )]
+    #[arg(long, value_name = "URL", default_value = "https://repo.maven.apache.org/maven2")]
     maven_repository: String,
 }
 
@@ -127,9 +123,7 @@ pub(crate) fn find(name: &str) -> Result<Installation, String> {
     let advice = format!("run `millrace flink install --runtime {name}`");
     match Installation::locate(runtime) {
         Ok(found) if found.own.exists() => Ok(found),
-        Ok(_) => Err(format!(
-            "{name} is not installed for this version of Millrace: {advice}"
-        )),
+        Ok(_) => Err(format!("{name} is not installed for this version of Millrace: {advice}")),
         Err(error) => Err(format!("{error}; then {advice}")),
     }
 }
@@ -140,9 +134,7 @@ pub(crate) fn find_s3_plugin(name: &str) -> Result<(), String> {
         return Err(format!("{name} needs a runner whose --state is a directory"));
     }
     let found = find(name)?.root.join(S3_DIRECTORY).exists().then_some(());
-    found.ok_or(format!(
-        "{name} lacks S3: run `millrace flink install --runtime {name} --s3`"
-    ))
+    found.ok_or(format!("{name} lacks S3: run `millrace flink install --runtime {name} --s3`"))
 }
 
 /// Installs the missing parts.
@@ -174,20 +166,14 @@ fn install(flags: &Flags, runtime: &Runtime, target: &Installation) -> anyhow::R
         // This fails before the long download.
         compile::check_compiler()?;
     }
-    add(root, &root.join(AWS_LIBRARY.file), &|scratch| {
-        AWS_LIBRARY.fetch(flags, scratch)
-    })?;
-    add(root, &lib, &|scratch| {
-        download::unpack(&runtime.archive.fetch(flags, scratch)?, scratch)
-    })?;
+    add(root, &root.join(AWS_LIBRARY.file), &|scratch| AWS_LIBRARY.fetch(flags, scratch))?;
+    add(root, &lib, &|scratch| download::unpack(&runtime.archive.fetch(flags, scratch)?, scratch))?;
     if flags.s3 && runtime.name == S3_RUNTIME {
         add(root, &root.join(S3_DIRECTORY), &|scratch| {
             S3_PLUGIN.fetch(flags, scratch).map(|_| scratch.to_owned())
         })?;
     }
-    add(root, &target.own, &|scratch| {
-        compile::build(runtime, &lib, scratch)
-    })
+    add(root, &target.own, &|scratch| compile::build(runtime, &lib, scratch))
 }
 
 /// Creates `part` unless it exists. `make` returns a file, or a flat directory, in the scratch
@@ -219,10 +205,7 @@ fn jdk_tool(name: &str) -> anyhow::Result<PathBuf> {
         Some(home) => vec![Path::new(&home).join("bin")],
         None => std::env::split_paths(&std::env::var_os("PATH").unwrap_or_default()).collect(),
     };
-    let found = directories
-        .iter()
-        .map(|bin| bin.join(name))
-        .find(|path| path.is_file());
+    let found = directories.iter().map(|bin| bin.join(name)).find(|path| path.is_file());
     let found = found.with_context(|| format!("{name} was not found: {INSTALL_JDK}"))?;
     Ok(std::path::absolute(found)?)
 }

@@ -16,12 +16,8 @@ const OVERHEAD_MIB: u32 = 320;
 /// Flink's default for its own share of the heap.
 pub(super) const FRAMEWORK_MIB: u32 = 128;
 /// The only variables that a JVM inherits.
-const INHERITED: [&str; 4] = [
-    "PATH",
-    "JAVA_TOOL_OPTIONS",
-    "KUBERNETES_SERVICE_HOST",
-    "KUBERNETES_SERVICE_PORT",
-];
+const INHERITED: [&str; 4] =
+    ["PATH", "JAVA_TOOL_OPTIONS", "KUBERNETES_SERVICE_HOST", "KUBERNETES_SERVICE_PORT"];
 /// The packages of `java.base` that Flink's default configuration opens.
 const OPENED: &str = "java.io java.lang java.lang.reflect java.net java.nio java.text java.time \
                       java.util java.util.concurrent java.util.concurrent.atomic \
@@ -40,10 +36,7 @@ pub(super) struct Memory {
 impl Memory {
     pub(super) fn of(launch: &Launch) -> anyhow::Result<Memory> {
         let total = launch.memory_mib;
-        ensure!(
-            total >= MEMORY_MIB_MIN,
-            "Flink needs at least {MEMORY_MIB_MIN} MiB"
-        );
+        ensure!(total >= MEMORY_MIB_MIN, "Flink needs at least {MEMORY_MIB_MIN} MiB");
         let (network_mib, managed_mib) = (total / 16, total / 8);
         Ok(Memory {
             // The garbage collector's tables grow with the heap.
@@ -67,11 +60,7 @@ pub(super) fn build(
     reachable.push(option("millrace.reachable-domains"));
     let mut command = Command::new(&installation.java);
     command.args(installation.options(files::CERTIFICATES));
-    command.args(
-        OPENED
-            .split(' ')
-            .map(|name| format!("--add-opens=java.base/{name}=ALL-UNNAMED")),
-    );
+    command.args(OPENED.split(' ').map(|name| format!("--add-opens=java.base/{name}=ALL-UNNAMED")));
     command.args([
         "-XX:+ExitOnOutOfMemoryError",
         "-XX:-UsePerfData",
@@ -94,11 +83,7 @@ pub(super) fn build(
     });
 
     command.current_dir(directory).env_clear();
-    command.envs(
-        INHERITED
-            .iter()
-            .filter_map(|name| Some((name, std::env::var_os(name)?))),
-    );
+    command.envs(INHERITED.iter().filter_map(|name| Some((name, std::env::var_os(name)?))));
     command.envs([("HOME", directory), ("FLINK_CONF_DIR", directory)]);
     command.env("FLINK_PLUGINS_DIR", installation.root.join("plugins"));
     let urls = Vec::from_iter(launch.endpoints.iter().map(|url| url.trim_end_matches('/')));
@@ -109,10 +94,7 @@ pub(super) fn build(
         ("AWS_DEFAULT_REGION", &launch.application.region),
         ("AWS_EC2_METADATA_DISABLED", "true"),
         ("AWS_ENDPOINT_URL", &format!("http://{}", gateway.http)),
-        (
-            "AWS_CONTAINER_CREDENTIALS_FULL_URI",
-            &format!("http://{}/", gateway.credentials),
-        ),
+        ("AWS_CONTAINER_CREDENTIALS_FULL_URI", &format!("http://{}/", gateway.credentials)),
         ("AWS_CONTAINER_AUTHORIZATION_TOKEN", &gateway.token),
         ("MILLRACE_ENDPOINTS", &urls.join(",")),
         ("MILLRACE_RUN_STARTED_MS", &launch.run.started_ms.to_string()),

@@ -47,15 +47,9 @@ pub(super) fn write(launch: &Launch, directory: &Path, gateway_ca: &str) -> anyh
     for (name, text) in [
         // JSON is valid YAML.
         ("config.yaml", format!("{:#}", configuration(launch)?)),
-        (
-            "application_properties.json",
-            Value::from_iter(groups).to_string(),
-        ),
+        ("application_properties.json", Value::from_iter(groups).to_string()),
         ("log4j.properties", format!("rootLogger.level = {level}{LOGGING}")),
-        (
-            CERTIFICATES,
-            [gateway_ca, launch.ca.as_deref().unwrap_or_default().trim()].concat(),
-        ),
+        (CERTIFICATES, [gateway_ca, launch.ca.as_deref().unwrap_or_default().trim()].concat()),
     ] {
         let mut file = File::create(directory.join(name))?;
         file.set_permissions(Permissions::from_mode(0o600))?;
@@ -116,11 +110,7 @@ fn configuration(launch: &Launch) -> anyhow::Result<Value> {
 }
 
 pub(super) fn code_name(launch: &Launch) -> &'static str {
-    if launch.run.code.is_sql {
-        "job.sql"
-    } else {
-        "job.jar"
-    }
+    if launch.run.code.is_sql { "job.sql" } else { "job.jar" }
 }
 
 pub(super) async fn fetch_code(
@@ -131,11 +121,8 @@ pub(super) async fn fetch_code(
     let code = &launch.run.code;
     let mut file = File::create(directory.join(code_name(launch)))?;
     let mut digest = digest::Context::new(&SHA256);
-    let mut read = ReadCode {
-        application: launch.application.clone(),
-        id: code.id.clone(),
-        offset: 0,
-    };
+    let mut read =
+        ReadCode { application: launch.application.clone(), id: code.id.clone(), offset: 0 };
     while read.offset < code.bytes {
         let request = protocol::request("ReadApplicationCode", &read)?;
         let body = cluster.call(protocol::SERVICE, &request).await?;
@@ -149,10 +136,6 @@ pub(super) async fn fetch_code(
         (read.offset, file, digest) = tokio::task::spawn_blocking(append).await??;
     }
     let found = BASE64_STANDARD.encode(digest.finish());
-    ensure!(
-        found == code.sha256,
-        "it has the SHA-256 {found}, not {}",
-        code.sha256
-    );
+    ensure!(found == code.sha256, "it has the SHA-256 {found}, not {}", code.sha256);
     Ok(())
 }

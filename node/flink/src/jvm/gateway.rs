@@ -77,9 +77,7 @@ impl Gateway {
         session: watch::Receiver<Option<Credentials>>,
     ) -> anyhow::Result<Gateway> {
         let mut token = [0; 32];
-        SystemRandom::new()
-            .fill(&mut token)
-            .map_err(|_| anyhow!("cannot make a token"))?;
+        SystemRandom::new().fill(&mut token).map_err(|_| anyhow!("cannot make a token"))?;
         let server = Arc::new(Server {
             env: env.clone(),
             target: target.clone(),
@@ -134,9 +132,7 @@ impl Server {
                     std::future::ready(self.credentials(request.headers()))
                 });
                 let mut http = http1::Builder::new();
-                let served = http
-                    .keep_alive(false)
-                    .serve_connection(TokioIo::new(client), service);
+                let served = http.keep_alive(false).serve_connection(TokioIo::new(client), service);
                 Ok(timeout(CLIENT_TIMEOUT, served).await??)
             }
         }
@@ -182,9 +178,7 @@ impl Server {
 
     fn credentials(&self, headers: &HeaderMap) -> http::Result<Response<String>> {
         let response = Response::builder().header("content-type", "application/json");
-        let token = headers
-            .get("authorization")
-            .map_or(&[][..], |value| value.as_bytes());
+        let token = headers.get("authorization").map_or(&[][..], |value| value.as_bytes());
         // The time for comparing digests reveals nothing about the token.
         if digest(&SHA256, token).as_ref() != digest(&SHA256, self.token.as_bytes()).as_ref() {
             return response.status(StatusCode::UNAUTHORIZED).body("{}".into());

@@ -110,10 +110,7 @@ pub(crate) async fn run(
     }
 
     let (reader, writer) = std::io::pipe()?;
-    command
-        .stdin(Stdio::null())
-        .stdout(writer.try_clone()?)
-        .stderr(writer);
+    command.stdin(Stdio::null()).stdout(writer.try_clone()?).stderr(writer);
     if let Some(group) = group {
         command.process_group(group);
     }

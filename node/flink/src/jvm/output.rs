@@ -82,9 +82,7 @@ impl Output {
 pub(crate) fn cause(trace: &str) -> String {
     let causes = trace.rsplit("\nCaused by: ");
     let mut messages = causes.filter_map(|it| it.split("\n\tat ").next()?.split("\n\t...").next());
-    let located = messages
-        .clone()
-        .find(|it| it.contains("line ") && it.contains(", column "));
+    let located = messages.clone().find(|it| it.contains("line ") && it.contains(", column "));
     let message = located.or_else(|| messages.next()).unwrap_or_default().trim();
     // These messages explain themselves.
     let message = message
@@ -106,10 +104,7 @@ async fn read(env: Env, role: Role, pipe: Receiver, backlog: Arc<Mutex<Backlog>>
     };
     loop {
         let mut limited = (&mut pipe).take((LINE_BYTES_MAX - line.len()) as u64);
-        if timeout(EVENT_WAIT, limited.read_until(b'\n', &mut line))
-            .await
-            .is_err()
-        {
+        if timeout(EVENT_WAIT, limited.read_until(b'\n', &mut line)).await.is_err() {
             end(&mut event);
             continue;
         }
@@ -145,10 +140,7 @@ async fn send(cluster: Failover, mut batch: Logs, backlog: Arc<Mutex<Backlog>>) 
         };
         if let Err(error) = cluster.call(protocol::SERVICE, &request).await {
             if !std::mem::replace(&mut has_warned, true) {
-                tracing::warn!(
-                    application = batch.application.name,
-                    "cannot send logs: {error:#}"
-                );
+                tracing::warn!(application = batch.application.name, "cannot send logs: {error:#}");
             }
             let response = error.downcast_ref::<ServiceError>();
             if response.is_none_or(|response| response.status.is_server_error()) {
@@ -189,10 +181,7 @@ impl Backlog {
         if let Some((time_ms, _)) = self.events.front()
             && let dropped @ 1.. = std::mem::take(&mut self.dropped)
         {
-            batch.push((
-                *time_ms,
-                format!("WARN Millrace {dropped} log events were dropped"),
-            ));
+            batch.push((*time_ms, format!("WARN Millrace {dropped} log events were dropped")));
         }
         while self.bytes > rest_bytes {
             batch.extend(self.pop());

@@ -56,9 +56,7 @@ struct Workload {
 
 impl Platform for Kubernetes {
     fn open(&self, assignment: watch::Receiver<Assignment>) -> Box<dyn Deployment> {
-        let Assignment {
-            application, run, ..
-        } = assignment.borrow().clone();
+        let Assignment { application, run, .. } = assignment.borrow().clone();
         Box::new(Workload {
             cluster: self.clone(),
             assignment,
@@ -90,19 +88,8 @@ impl Deployment for Workload {
 
     fn start(&mut self, launch: Launch) -> BoxFuture<'_, anyhow::Result<()>> {
         Box::pin(async move {
-            let Assignment {
-                application,
-                run,
-                credentials,
-                ..
-            } = self.assignment.borrow().clone();
-            let Kubernetes {
-                template,
-                endpoints,
-                ca,
-                memory_mib,
-                ..
-            } = self.cluster.clone();
+            let Assignment { application, run, credentials, .. } = self.assignment.borrow().clone();
+            let Kubernetes { template, endpoints, ca, memory_mib, .. } = self.cluster.clone();
             let found = self.get(POD_TEMPLATE, &template).await?;
             let template = found.with_context(|| format!("there is no pod template {template}"))?;
             let mut configuration = launch.options;
@@ -120,8 +107,7 @@ impl Deployment for Workload {
                 configuration,
             };
 
-            self.create(SECRET, objects::secret(&launch, credentials.as_ref(), &template))
-                .await?;
+            self.create(SECRET, objects::secret(&launch, credentials.as_ref(), &template)).await?;
             self.credentials = credentials;
             let secret = self.get(SECRET, &objects::name(&self.application)).await?;
             let secret = secret.filter(|it| run_of(it) == Some(self.run) && !is_ending(it));
@@ -148,10 +134,7 @@ impl Deployment for Workload {
                     break;
                 };
                 let name = text(&left["metadata"]["name"]);
-                ensure!(
-                    began.elapsed() < STOP_TIMEOUT,
-                    "Kubernetes has not ended {name} yet"
-                );
+                ensure!(began.elapsed() < STOP_TIMEOUT, "Kubernetes has not ended {name} yet");
                 sleep(STOP_POLL_INTERVAL).await;
             }
             match self.get(SECRET, &objects::name(&self.application)).await? {
@@ -185,10 +168,7 @@ impl Workload {
 
     /// The application's objects, of any run.
     async fn list(&self, kind: Kind, fields: &str) -> anyhow::Result<Vec<Value>> {
-        let (path, labels) = (
-            self.path(kind),
-            format!("{APPLICATION_LABEL}={}", self.application),
-        );
+        let (path, labels) = (self.path(kind), format!("{APPLICATION_LABEL}={}", self.application));
         let path = format!("{path}?limit={LIST_MAX}&labelSelector={labels}&fieldSelector={fields}");
         let list: Option<Value> = self.cluster.api.get(&path).await?;
         let items = list.and_then(|list| list["items"].as_array().cloned());
@@ -196,20 +176,14 @@ impl Workload {
     }
 
     async fn create(&self, kind: Kind, object: Value) -> anyhow::Result<()> {
-        self.cluster
-            .api
-            .create(&self.path(kind), object.to_string().into())
-            .await
+        self.cluster.api.create(&self.path(kind), object.to_string().into()).await
     }
 
     /// The checks keep a delayed runner or request from ending a later run.
     async fn delete(&self, kind: Kind, object: &Value, propagation: &str) -> anyhow::Result<()> {
         let (name, uid) = (text(&object["metadata"]["name"]), &object["metadata"]["uid"]);
         let is_deleted = self.assignment.borrow().goal == Goal::Delete;
-        ensure!(
-            is_deleted || run_of(object) <= Some(self.run),
-            "{name} belongs to a later run"
-        );
+        ensure!(is_deleted || run_of(object) <= Some(self.run), "{name} belongs to a later run");
         let options = json!({ "propagationPolicy": propagation, "preconditions": { "uid": uid } });
         let path = format!("{}/{name}", self.path(kind));
         self.cluster.api.delete(&path, options.to_string().into()).await

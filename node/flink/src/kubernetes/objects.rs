@@ -60,10 +60,7 @@ pub(super) fn configure(options: &mut BTreeMap<String, String>, namespace: &str,
 
 /// `launch` is that of the job manager.
 pub(super) fn secret(launch: &Launch, credentials: Option<&Credentials>, owner: &Value) -> Value {
-    let worker = Launch {
-        role: Role::TaskManager,
-        ..launch.clone()
-    };
+    let worker = Launch { role: Role::TaskManager, ..launch.clone() };
     let secret = json!({ "stringData": {
         JOB_MANAGER: json!(launch).to_string(),
         TASK_MANAGER: json!(worker).to_string(),
@@ -116,10 +113,7 @@ pub(super) fn dependents(
         owned(CONFIG_MAP, &maps[0], expired_election()),
         owned(CONFIG_MAP, &maps[1], json!({})),
         pods(JOB_MANAGER, 1)?,
-        pods(
-            TASK_MANAGER,
-            launch.run.parallelism.div_ceil(launch.run.slots.max(1)),
-        )?,
+        pods(TASK_MANAGER, launch.run.parallelism.div_ceil(launch.run.slots.max(1)))?,
     ])
 }
 
@@ -158,10 +152,7 @@ fn deployment(
         "-Dtaskmanager.host=$(POD_IP)",
     ]);
     let address = json!({ "fieldRef": { "fieldPath": "status.podIP" } });
-    push(
-        &mut container["env"],
-        json!({ "name": "POD_IP", "valueFrom": address }),
-    );
+    push(&mut container["env"], json!({ "name": "POD_IP", "valueFrom": address }));
     // An application sees only its own directory of the shared volume.
     let mut mounts = container["volumeMounts"].as_array_mut().into_iter().flatten();
     if let Some(state) = mounts.find(|mount| mount["name"] == "state") {

@@ -16,11 +16,7 @@ pub(super) fn of(run: u64, deployments: &[Value], pods: &[Value]) -> Status {
     }
     let mut pods = pods.iter().filter(|pod| !is_ending(pod));
     let trouble = deployments.iter().chain(pods.clone()).find_map(|object| {
-        Some(format!(
-            "{}: {}",
-            text(&object["metadata"]["name"]),
-            trouble(object)?
-        ))
+        Some(format!("{}: {}", text(&object["metadata"]["name"]), trouble(object)?))
     });
     let Some(manager) = pods.find(|it| it["metadata"]["labels"][ROLE_LABEL] == JOB_MANAGER) else {
         return Status::Pending(trouble);
@@ -35,11 +31,7 @@ pub(super) fn of(run: u64, deployments: &[Value], pods: &[Value]) -> Status {
         return Status::Pending(trouble);
     };
     let rest = format!("http://{}", SocketAddr::new(address, REST_PORT));
-    Status::Started {
-        dashboard: rest.clone(),
-        rest,
-        trouble,
-    }
+    Status::Started { dashboard: rest.clone(), rest, trouble }
 }
 
 /// Why a Deployment cannot create pods, or why a pod does not run.
@@ -55,9 +47,7 @@ fn trouble(object: &Value) -> Option<String> {
 }
 
 fn last_exit(pod: &Value) -> Option<&Value> {
-    ["state", "lastState"]
-        .iter()
-        .find_map(|key| container(pod)[key].get("terminated"))
+    ["state", "lastState"].iter().find_map(|key| container(pod)[key].get("terminated"))
 }
 
 /// The status of Flink's container. Admission webhooks may have added others.
@@ -108,10 +98,7 @@ mod tests {
                 "status": { "podIP": "10.0.0.1", "containerStatuses": [container] },
             });
             match of(7, &[deployment("7"), deployment("7")], &[pod]) {
-                Status::Started {
-                    trouble: Some(trouble),
-                    ..
-                } => Ok(trouble),
+                Status::Started { trouble: Some(trouble), .. } => Ok(trouble),
                 Status::Exited(Err(cause)) => Err(cause),
                 other => panic!("{other:?}"),
             }

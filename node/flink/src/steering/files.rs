@@ -44,12 +44,7 @@ pub(super) enum Progress {
 
 impl Files {
     pub(super) fn new(storage: Arc<dyn Storage>, application: &str, number: u64) -> Files {
-        Files {
-            storage,
-            application: application.to_owned(),
-            number,
-            attempt: 0,
-        }
+        Files { storage, application: application.to_owned(), number, attempt: 0 }
     }
 
     pub(super) fn url(&self, path: &str) -> String {
@@ -77,10 +72,7 @@ impl Files {
                     && let Some(path) = self.snapshot_of(id, attempt).await?
                 {
                     return Ok(match is_finished {
-                        true => Progress::Stopped {
-                            snapshot: id.to_owned(),
-                            path,
-                        },
+                        true => Progress::Stopped { snapshot: id.to_owned(), path },
                         // The sinks may not have committed all that the snapshot holds.
                         false => Progress::Resume(path),
                     });
@@ -98,17 +90,13 @@ impl Files {
     }
 
     pub(super) async fn begin_attempt(&mut self) -> anyhow::Result<()> {
-        self.storage
-            .mark(format!("index/{}/stored", self.application))
-            .await?;
+        self.storage.mark(format!("index/{}/stored", self.application)).await?;
         self.attempt = self.attempt.saturating_add(1);
         self.storage.mark(format!("{}/started", self.directory())).await
     }
 
     pub(super) async fn mark_checkpointed(&self) -> anyhow::Result<()> {
-        self.storage
-            .mark(format!("{}/checkpointed", self.directory()))
-            .await
+        self.storage.mark(format!("{}/checkpointed", self.directory())).await
     }
 
     pub(super) async fn mark_finished(&self) -> anyhow::Result<()> {
@@ -117,9 +105,7 @@ impl Files {
 
     /// Unlike other snapshots, that of a stop commits output.
     pub(super) async fn mark_stop(&self, snapshot: &str) -> anyhow::Result<()> {
-        self.storage
-            .mark(format!("{}/stop-{snapshot}", self.directory()))
-            .await
+        self.storage.mark(format!("{}/stop-{snapshot}", self.directory())).await
     }
 
     /// The URL that the latest attempt writes a snapshot to.
@@ -182,20 +168,13 @@ pub(crate) async fn storage_id(storage: &dyn Storage, fresh: &str) -> anyhow::Re
         storage.mark(format!("id/{fresh}")).await?;
     }
     let ids = storage.list("id".to_owned()).await?;
-    ids.into_iter()
-        .filter(|id| is_id(id))
-        .min()
-        .context("the storage has no valid id")
+    ids.into_iter().filter(|id| is_id(id)).min().context("the storage has no valid id")
 }
 
 /// The ids of all applications that have files.
 pub(crate) async fn applications(storage: Arc<dyn Storage>) -> anyhow::Result<Vec<String>> {
     let files = storage.list("index".to_owned()).await?;
-    Ok(files
-        .iter()
-        .filter_map(|file| file.strip_suffix("/stored"))
-        .map(str::to_owned)
-        .collect())
+    Ok(files.iter().filter_map(|file| file.strip_suffix("/stored")).map(str::to_owned).collect())
 }
 
 /// Whether it is safe as a part of a path.
@@ -227,18 +206,13 @@ mod tests {
         let storage = crate::storage::open(path, &Default::default(), &env).unwrap();
         let full = |path: &str| format!("a/{}", path.replace("ID", ID));
         let resume = |path| Progress::Resume(full(path));
-        let stopped = Progress::Stopped {
-            snapshot: ID.to_owned(),
-            path: full("snapshots/ID/12/s"),
-        };
+        let stopped =
+            Progress::Stopped { snapshot: ID.to_owned(), path: full("snapshots/ID/12/s") };
         for (file, expected) in [
             ("runs/1/1/j/chk-99/_metadata", Progress::None),
             ("runs/2/1/j/chk-9/_metadata", resume("runs/2/1/j/chk-9")),
             ("runs/2/1/j/chk-10/_metadata", resume("runs/2/1/j/chk-10")),
-            (
-                "runs/2/1/j/chk-11/._metadata.inprogress.x",
-                resume("runs/2/1/j/chk-10"),
-            ),
+            ("runs/2/1/j/chk-11/._metadata.inprogress.x", resume("runs/2/1/j/chk-10")),
             ("snapshots/IDff/1/s/_metadata", resume("runs/2/1/j/chk-10")),
             ("runs/2/1/stop-ID", resume("runs/2/1/j/chk-10")),
             ("snapshots/ID/1/s/_metadata", resume("snapshots/ID/1/s")),

@@ -96,10 +96,7 @@ pub(crate) async fn steer(
 /// Ends the processes of a deleted application, and removes its files.
 pub(crate) async fn remove(site: Arc<Site>, id: String) -> anyhow::Result<()> {
     let (_lease, assigned) = watch::channel(Assignment {
-        application: Application {
-            id,
-            ..Application::default()
-        },
+        application: Application { id, ..Application::default() },
         run: Run::default(),
         goal: Goal::Delete,
         take: Vec::new(),
@@ -111,18 +108,13 @@ pub(crate) async fn remove(site: Arc<Site>, id: String) -> anyhow::Result<()> {
 
 impl Steering {
     fn new(site: Arc<Site>, assigned: &watch::Receiver<Assignment>) -> Steering {
-        let Assignment {
-            application, run, ..
-        } = assigned.borrow().clone();
+        let Assignment { application, run, .. } = assigned.borrow().clone();
         Steering {
             deployment: site.platform.open(assigned.clone()),
             files: Files::new(site.storage.clone(), &application.id, run.number),
             site,
             job_id: format!("{}{:016x}", application.id, run.number),
-            report: Report {
-                run: run.number,
-                ..Report::default()
-            },
+            report: Report { run: run.number, ..Report::default() },
             began: Instant::now(),
             attempt: Attempt::new(),
             starts: 0,
@@ -158,16 +150,9 @@ impl Steering {
         match self.deployment.status().await? {
             Status::Absent => return self.start(assignment).await,
             Status::Pending(reason) => reason.into_iter().for_each(|reason| self.note(reason)),
-            Status::Started {
-                rest,
-                dashboard,
-                trouble,
-            } => {
+            Status::Started { rest, dashboard, trouble } => {
                 let url = format!("{rest}/jobs/{}", self.job_id);
-                let rest = Rest {
-                    http: self.site.http.clone(),
-                    url,
-                };
+                let rest = Rest { http: self.site.http.clone(), url };
                 if let Ok(job) = rest.job().await {
                     self.attempt.seen = Some(Instant::now());
                     self.report.dashboard = Some(dashboard);
@@ -271,9 +256,7 @@ impl Steering {
         let mut launch = self.launch(restore);
         // Our sink skips the last commit of a finished stop, and repeats that of any other.
         let stop_finished = checkpoint.is_none().to_string();
-        launch
-            .options
-            .insert("millrace.stop-finished".to_owned(), stop_finished);
+        launch.options.insert("millrace.stop-finished".to_owned(), stop_finished);
         self.deployment.start(launch).await
     }
 
@@ -283,10 +266,7 @@ impl Steering {
         for (key, value) in [
             ("$internal.pipeline.job-id", self.job_id.as_str()),
             ("execution.checkpointing.dir", &directory),
-            (
-                "execution.checkpointing.externalized-checkpoint-retention",
-                "RETAIN_ON_CANCELLATION",
-            ),
+            ("execution.checkpointing.externalized-checkpoint-retention", "RETAIN_ON_CANCELLATION"),
             ("restart-strategy.type", "exponential-delay"),
             // Flink caches its answers for this long.
             ("web.refresh-interval", "900"),
@@ -294,11 +274,7 @@ impl Steering {
         ] {
             options.insert(key.to_owned(), value.to_owned());
         }
-        Launch {
-            directory,
-            restore: restore.map(|path| self.files.url(path)),
-            options,
-        }
+        Launch { directory, restore: restore.map(|path| self.files.url(path)), options }
     }
 
     async fn supervise(
@@ -338,10 +314,7 @@ impl Steering {
             (self.attempt.has_checkpoint, self.starts) = (true, 0);
             self.files.prune().await?;
         }
-        let is_due = self
-            .attempt
-            .measured
-            .is_none_or(|at| at.elapsed() >= METRICS_INTERVAL);
+        let is_due = self.attempt.measured.is_none_or(|at| at.elapsed() >= METRICS_INTERVAL);
         if is_due || !self.report.checkpointed {
             let failures = rest.failures(FAILURES_MAX).await?;
             self.report.error = failures.first().cloned().or(self.report.error.take());
@@ -368,10 +341,7 @@ impl Steering {
     ) -> anyhow::Result<()> {
         let is_stop = matches!(&assignment.goal, Goal::Stop(stop) if stop == id);
         let target = self.files.snapshot_target(id)?;
-        let others_ended = assignment
-            .take
-            .iter()
-            .all(|id| self.report.snapshots.contains_key(id));
+        let others_ended = assignment.take.iter().all(|id| self.report.snapshots.contains_key(id));
         let outcome = match (rest.savepoint(id).await?, self.files.snapshot(id).await?) {
             // The sinks of a stopping job still commit after the snapshot is written.
             (Savepoint::InProgress, _) => None,
@@ -390,9 +360,7 @@ impl Steering {
             }
         };
         self.waiting.insert(id.to_owned(), Instant::now());
-        self.report
-            .snapshots
-            .extend(outcome.map(|outcome| (id.to_owned(), outcome)));
+        self.report.snapshots.extend(outcome.map(|outcome| (id.to_owned(), outcome)));
         Ok(())
     }
 
@@ -401,30 +369,18 @@ impl Steering {
         let has_ended = self.has_ended();
         let is_requested = |id: &String| requested(assignment).any(|it| it == id);
         self.waiting.retain(|id, _| is_requested(id));
-        self.report
-            .snapshots
-            .retain(|id, _| has_ended || is_requested(id));
+        self.report.snapshots.retain(|id, _| has_ended || is_requested(id));
         for id in requested(assignment).filter(|_| !has_ended) {
-            if self
-                .waiting
-                .entry(id.clone())
-                .or_insert_with(Instant::now)
-                .elapsed()
-                > SNAPSHOT_WAIT
+            if self.waiting.entry(id.clone()).or_insert_with(Instant::now).elapsed() > SNAPSHOT_WAIT
             {
                 let reason = self.report.error.as_deref().unwrap_or("the job is not running");
-                self.report
-                    .snapshots
-                    .entry(id.clone())
-                    .or_insert(Err(reason.to_owned()));
+                self.report.snapshots.entry(id.clone()).or_insert(Err(reason.to_owned()));
             }
         }
     }
 
     async fn discard(&mut self, assignment: &Assignment) -> anyhow::Result<()> {
-        self.report
-            .discarded
-            .retain(|path| assignment.discard.contains(path));
+        self.report.discarded.retain(|path| assignment.discard.contains(path));
         for path in &assignment.discard {
             if !self.report.discarded.contains(path) {
                 self.files.discard(path).await?;
@@ -448,19 +404,11 @@ impl Steering {
 
 impl Attempt {
     fn new() -> Attempt {
-        Attempt {
-            began: Instant::now(),
-            seen: None,
-            measured: None,
-            has_checkpoint: false,
-        }
+        Attempt { began: Instant::now(), seen: None, measured: None, has_checkpoint: false }
     }
 
     fn is_silent(&self) -> bool {
-        Instant::now()
-            > self
-                .seen
-                .map_or(self.began + START_TIMEOUT, |seen| seen + SILENCE_MAX)
+        Instant::now() > self.seen.map_or(self.began + START_TIMEOUT, |seen| seen + SILENCE_MAX)
     }
 }
 

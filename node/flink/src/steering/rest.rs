@@ -12,10 +12,7 @@ use serde_json::{Value, json};
 
 use crate::jvm::cause;
 
-const LIMITS: AnswerLimits = AnswerLimits {
-    timeout: Duration::from_secs(15),
-    bytes_max: 8 << 20,
-};
+const LIMITS: AnswerLimits = AnswerLimits { timeout: Duration::from_secs(15), bytes_max: 8 << 20 };
 const STREAMS_MAX: usize = 16;
 const STREAM_BYTES_MAX: usize = 256;
 
@@ -63,33 +60,23 @@ impl Rest {
 
     /// Starts a snapshot. Flink ignores a repeated `id`.
     pub(super) async fn take(&self, id: &str, directory: &str) -> anyhow::Result<()> {
-        self.post(
-            "/savepoints",
-            json!({"triggerId": id, "target-directory": directory}),
-        )
-        .await
+        self.post("/savepoints", json!({"triggerId": id, "target-directory": directory})).await
     }
 
     /// Starts a snapshot that ends the job. Open windows stay in the state.
     pub(super) async fn stop(&self, id: &str, directory: &str) -> anyhow::Result<()> {
-        self.post("/stop", json!({"triggerId": id, "targetDirectory": directory}))
-            .await
+        self.post("/stop", json!({"triggerId": id, "targetDirectory": directory})).await
     }
 
     pub(super) async fn savepoint(&self, id: &str) -> anyhow::Result<Savepoint> {
-        Ok(
-            match self
-                .call(Method::GET, &format!("/savepoints/{id}"), String::new())
-                .await?
-            {
-                None => Savepoint::Unknown,
-                Some(answer) if answer["status"]["id"] == "IN_PROGRESS" => Savepoint::InProgress,
-                Some(answer) => {
-                    let trace = answer["operation"]["failure-cause"]["stack-trace"].as_str();
-                    trace.map(cause).map_or(Savepoint::Done, Savepoint::Failed)
-                }
-            },
-        )
+        Ok(match self.call(Method::GET, &format!("/savepoints/{id}"), String::new()).await? {
+            None => Savepoint::Unknown,
+            Some(answer) if answer["status"]["id"] == "IN_PROGRESS" => Savepoint::InProgress,
+            Some(answer) => {
+                let trace = answer["operation"]["failure-cause"]["stack-trace"].as_str();
+                trace.map(cause).map_or(Savepoint::Done, Savepoint::Failed)
+            }
+        })
     }
 
     /// Current values by their name in CloudWatch.
@@ -113,9 +100,7 @@ impl Rest {
         for vertex in items(&job.0["vertices"]) {
             let path = format!("/vertices/{}/subtasks/metrics", text(&vertex["id"]));
             let all = self.get(&path).await?;
-            let ids = items(&all)
-                .map(|it| text(&it["id"]))
-                .filter(|id| total_of(id).is_some());
+            let ids = items(&all).map(|it| text(&it["id"])).filter(|id| total_of(id).is_some());
             let ids =
                 Vec::from_iter(ids.map(|id| utf8_percent_encode(id, NON_ALPHANUMERIC).to_string()));
             // Flink accepts URLs of up to 4 KiB.
@@ -126,11 +111,7 @@ impl Rest {
                     };
                     let value = metric[aggregate].as_f64().unwrap_or_default();
                     let total: &mut f64 = metrics.entry(name.to_owned()).or_default();
-                    *total = if aggregate == "max" {
-                        total.max(value)
-                    } else {
-                        *total + value
-                    };
+                    *total = if aggregate == "max" { total.max(value) } else { *total + value };
                 }
             }
         }
@@ -140,9 +121,7 @@ impl Rest {
     }
 
     async fn get(&self, path: &str) -> anyhow::Result<Value> {
-        self.call(Method::GET, path, String::new())
-            .await?
-            .context("Flink does not know the job")
+        self.call(Method::GET, path, String::new()).await?.context("Flink does not know the job")
     }
 
     async fn post(&self, path: &str, body: Value) -> anyhow::Result<()> {
@@ -156,12 +135,8 @@ impl Rest {
         path: &str,
         body: String,
     ) -> anyhow::Result<Option<Value>> {
-        let request = Request::builder()
-            .method(method)
-            .uri(format!("{}{path}", self.url));
-        let request = request
-            .header("content-type", "application/json")
-            .body(body.into())?;
+        let request = Request::builder().method(method).uri(format!("{}{path}", self.url));
+        let request = request.header("content-type", "application/json").body(body.into())?;
         let answer = self.http.exchange(request, LIMITS).await;
         let answer = answer.map_err(anyhow::Error::msg).context("cannot reach Flink")?;
         let body: Value = serde_json::from_slice(&answer.body).context("Flink sent no JSON")?;
@@ -193,10 +168,8 @@ impl Job {
     /// The streams that our connector names in the plan, in brackets after `label`.
     pub(super) fn streams(&self, label: &str) -> Vec<String> {
         let plan = format!("{}{}", self.0["plan"], self.0["vertices"]);
-        let names = plan
-            .split(label)
-            .skip(1)
-            .filter_map(|rest| rest.strip_prefix('(')?.split(')').next());
+        let names =
+            plan.split(label).skip(1).filter_map(|rest| rest.strip_prefix('(')?.split(')').next());
         let names = BTreeSet::from_iter(names.filter(|name| name.len() <= STREAM_BYTES_MAX));
         names.into_iter().take(STREAMS_MAX).map(str::to_owned).collect()
     }

@@ -62,11 +62,7 @@ impl Storage for Directory {
                 if bytes > LIST_BYTES_MAX {
                     return Err(io::Error::other("it has too many files"));
                 }
-                files.extend(
-                    path.strip_prefix('/')
-                        .filter(|_| !is_directory)
-                        .map(str::to_owned),
-                );
+                files.extend(path.strip_prefix('/').filter(|_| !is_directory).map(str::to_owned));
                 Ok(())
             })?;
             Ok(files)
@@ -92,11 +88,7 @@ impl Storage for Directory {
     fn remove(&self, directory: String) -> BoxFuture<'_, anyhow::Result<()>> {
         self.at(directory, |root, directory| {
             walk(root, directory, &mut |parent, name, _, is_directory| {
-                let flags = if is_directory {
-                    AtFlags::REMOVEDIR
-                } else {
-                    AtFlags::empty()
-                };
+                let flags = if is_directory { AtFlags::REMOVEDIR } else { AtFlags::empty() };
                 Ok(unlinkat(parent, name, flags)?)
             })
         })

@@ -48,14 +48,8 @@ pub(crate) fn open(
     if let Some(path) = location.strip_prefix("s3://") {
         return Ok(Arc::new(s3::Bucket::open(path, flags, env)?));
     }
-    anyhow::ensure!(
-        flags.state_endpoint.is_none(),
-        "--state-endpoint needs a --state in S3"
-    );
+    anyhow::ensure!(flags.state_endpoint.is_none(), "--state-endpoint needs a --state in S3");
     let path = location.strip_prefix("file://").unwrap_or(location);
-    anyhow::ensure!(
-        !path.contains("://"),
-        "--state must be a directory or s3://BUCKET/PREFIX"
-    );
+    anyhow::ensure!(!path.contains("://"), "--state must be a directory or s3://BUCKET/PREFIX");
     Ok(Arc::new(directory::Directory::open(path)?))
 }

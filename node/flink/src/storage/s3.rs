@@ -29,11 +29,7 @@ pub(crate) struct BucketFlags {
     state_region: Option<String>,
     /// File with that store's ACCESS_KEY_ID:SECRET, which all applications can use [default: the
     /// variables MILLRACE_STATE_ACCESS_KEY_ID and MILLRACE_STATE_SECRET_ACCESS_KEY].
-    #[arg(
-        long,
-        env = "MILLRACE_STATE_CREDENTIALS_FILE",
-        requires = "state_endpoint"
-    )]
+    #[arg(long, env = "MILLRACE_STATE_CREDENTIALS_FILE", requires = "state_endpoint")]
     state_credentials_file: Option<PathBuf>,
 }
 
@@ -49,23 +45,16 @@ pub(super) struct Bucket {
 impl Bucket {
     /// `path` is `BUCKET` or `BUCKET/PREFIX`.
     pub(super) fn open(path: &str, flags: &BucketFlags, env: &Env) -> Result<Bucket> {
-        let endpoint = flags
-            .state_endpoint
-            .as_ref()
-            .context("S3 needs --state-endpoint")?;
-        let (region, file) = (
-            flags.state_region.as_deref(),
-            flags.state_credentials_file.as_deref(),
-        );
+        let endpoint = flags.state_endpoint.as_ref().context("S3 needs --state-endpoint")?;
+        let (region, file) =
+            (flags.state_region.as_deref(), flags.state_credentials_file.as_deref());
         let config = RemoteConfig::from_flags("state", endpoint, region, file);
         let config = config.map_err(anyhow::Error::msg)?;
         // Flink would normalise other paths, and then write where the runner does not look.
         let path = path.trim_end_matches('/');
         ensure!(
             path.split('/').all(|part| !matches!(part, "" | "." | ".."))
-                && path
-                    .chars()
-                    .all(|c| c.is_ascii_alphanumeric() || "/-_.".contains(c)),
+                && path.chars().all(|c| c.is_ascii_alphanumeric() || "/-_.".contains(c)),
             "--state must be s3://BUCKET/PREFIX, with letters, digits, -, _ and ."
         );
         let mut parts = path.split('/');
@@ -97,12 +86,7 @@ impl Storage for Bucket {
     }
 
     fn configure(&self, options: &mut BTreeMap<String, String>) {
-        let RemoteConfig {
-            endpoint,
-            access_key_id,
-            secret,
-            ..
-        } = &self.config;
+        let RemoteConfig { endpoint, access_key_id, secret, .. } = &self.config;
         for (key, value) in [
             ("s3.endpoint", endpoint.as_str()),
             ("s3.path.style.access", "true"),
@@ -113,9 +97,7 @@ impl Storage for Bucket {
         }
         // The store may be AWS's own, whose names would otherwise lead to the cluster.
         let url = endpoint.parse::<http::Uri>().unwrap_or_default();
-        let reachable = options
-            .entry("millrace.reachable-domains".to_owned())
-            .or_default();
+        let reachable = options.entry("millrace.reachable-domains".to_owned()).or_default();
         reachable.extend([",", url.host().unwrap_or_default()]);
     }
 
@@ -155,14 +137,12 @@ impl Storage for Bucket {
     fn remove(&self, directory: String) -> BoxFuture<'_, Result<()>> {
         Box::pin(async move {
             let all = self.list(directory.clone()).await?.into_iter();
-            let (markers, files): (Vec<_>, Vec<_>) = all
-                .map(|file| format!("{directory}/{file}"))
-                .partition(|file| file.ends_with('/'));
+            let (markers, files): (Vec<_>, Vec<_>) =
+                all.map(|file| format!("{directory}/{file}")).partition(|file| file.ends_with('/'));
             // Some stores remove only the marker of an empty directory.
             for files in files.chunks(DELETES_AT_ONCE).chain(markers.rchunks(1)) {
-                let deletes = files
-                    .iter()
-                    .map(|file| self.write(Operation::DeleteObject, file.clone()));
+                let deletes =
+                    files.iter().map(|file| self.write(Operation::DeleteObject, file.clone()));
                 try_join_all(Vec::from_iter(deletes)).await?;
             }
             Ok(())

@@ -71,12 +71,8 @@ impl Cost {
             }
             Term::IfThenElse(branches, otherwise) => {
                 let depth = depth + branches.len();
-                let terms = branches
-                    .iter_mut()
-                    .flat_map(|(condition, then)| [condition, then]);
-                terms
-                    .chain(otherwise.as_deref_mut())
-                    .try_for_each(|inner| self.term(inner, depth))
+                let terms = branches.iter_mut().flat_map(|(condition, then)| [condition, then]);
+                terms.chain(otherwise.as_deref_mut()).try_for_each(|inner| self.term(inner, depth))
             }
             Term::Path(start, path) => {
                 let depth = depth + path.0.len();
@@ -84,9 +80,9 @@ impl Cost {
                 let mut parts = path.0.iter_mut();
                 parts.try_for_each(|(part, _)| self.path_part(part, depth))
             }
-            Term::BinOp(left, operator, right) => [left, right]
-                .into_iter()
-                .try_for_each(|side| self.side(side, operator, depth)),
+            Term::BinOp(left, operator, right) => {
+                [left, right].into_iter().try_for_each(|side| self.side(side, operator, depth))
+            }
             Term::Call(name, arguments) => {
                 let signature = format!("{name}/{}", arguments.len());
                 let is_in = |list: &str| list.split(' ').any(|known| known == signature);
@@ -146,9 +142,7 @@ impl Cost {
             Part::Range(from, to) => {
                 // A slice of an array is a copy.
                 self.charge(PARSING_COST / 2)?;
-                from.iter_mut()
-                    .chain(to)
-                    .try_for_each(|end| self.operand(end, depth))
+                from.iter_mut().chain(to).try_for_each(|end| self.operand(end, depth))
             }
         }
     }
@@ -169,9 +163,7 @@ impl Cost {
 
     fn charge(&mut self, cost: usize) -> Result<(), String> {
         self.0 = self.0.saturating_add(cost);
-        (self.0 <= COST_MAX)
-            .then_some(())
-            .ok_or_else(|| "is too complex".to_owned())
+        (self.0 <= COST_MAX).then_some(()).ok_or_else(|| "is too complex".to_owned())
     }
 }
 
@@ -209,10 +201,9 @@ pub(super) fn small(value: Val) -> ValR<Val> {
             Val::Num(Num::BigInt(number)) => room.checked_sub(number.bits() as usize + 1),
             Val::Num(Num::Dec(digits)) => room.checked_sub(digits.len()),
             Val::Arr(elements) => elements.iter().try_fold(room.checked_sub(8)?, remaining),
-            Val::Obj(members) => members
-                .keys()
-                .chain(members.values())
-                .try_fold(room.checked_sub(8)?, remaining),
+            Val::Obj(members) => {
+                members.keys().chain(members.values()).try_fold(room.checked_sub(8)?, remaining)
+            }
             _ => room.checked_sub(8),
         }
     }
@@ -221,9 +212,7 @@ pub(super) fn small(value: Val) -> ValR<Val> {
             Ok(Val::from(number as isize))
         }
         _ if remaining(OPERAND_BYTES_MAX, &value).is_some() => Ok(value),
-        _ => Err(Error::str(format!(
-            "a value is larger than {OPERAND_BYTES_MAX} bytes"
-        ))),
+        _ => Err(Error::str(format!("a value is larger than {OPERAND_BYTES_MAX} bytes"))),
     }
 }
 

@@ -37,11 +37,7 @@ pub(crate) fn compiled(expression: &str) -> Result<Arc<Program>, String> {
     }
     let program = std::thread::scope(|scope| {
         let thread = std::thread::Builder::new().stack_size(PARSER_STACK_BYTES);
-        thread
-            .spawn_scoped(scope, || compile(expression))
-            .ok()?
-            .join()
-            .ok()
+        thread.spawn_scoped(scope, || compile(expression)).ok()?.join().ok()
     });
     let program = program.unwrap_or_else(|| Err("could not be compiled".to_owned()));
     let program = Arc::new(program.map_err(|reason| format!("The JQ expression {reason}."))?);
@@ -63,18 +59,8 @@ fn compile(expression: &str) -> Result<Program, String> {
     bounds::enforce(&mut body)?;
     // jaq takes a syntax tree only as a definition.
     let mut definitions: Vec<Def<&str>> = jaq_core::defs().chain(jaq_std::defs()).collect();
-    definitions.push(Def {
-        name: "main",
-        args: Vec::new(),
-        body,
-    });
-    let modules = Loader::new(definitions).load(
-        &arena,
-        File {
-            code: "main",
-            path: (),
-        },
-    );
+    definitions.push(Def { name: "main", args: Vec::new(), body });
+    let modules = Loader::new(definitions).load(&arena, File { code: "main", path: () });
     let compiler = Compiler::default().with_funs(functions());
     let filter = modules.ok().and_then(|modules| compiler.compile(modules).ok());
     let filter = filter.ok_or("has an undefined variable")?;
@@ -112,13 +98,8 @@ fn from_json(value: &Val) -> ValR<Val> {
 /// Accepts leading zeros, as jq 1.6 does.
 fn to_number(value: &Val) -> ValR<Val> {
     let text = scalar(value).unwrap_or_default();
-    let number = text
-        .parse()
-        .map(Num::Int)
-        .or_else(|_| text.parse().map(Num::Float));
-    number
-        .map(Val::Num)
-        .map_err(|_| Error::typ(value.clone(), "number"))
+    let number = text.parse().map(Num::Int).or_else(|_| text.parse().map(Num::Float));
+    number.map(Val::Num).map_err(|_| Error::typ(value.clone(), "number"))
 }
 
 fn scalar(value: &Val) -> Option<String> {

@@ -22,10 +22,7 @@ fn usual_expressions_give_the_results_of_jq() {
         (r#".Message | fromjson | .a[1]"#, "2"),
         (r#".id as $id | "\($id * 2 / 7)-\(.id % 4)""#, "2-3"),
         (r#"[.id, .missing // "none"] | join("_")"#, "7_none"),
-        (
-            r#"if has("id") and .id > 9 then 1 else .id.x? // true end"#,
-            "true",
-        ),
+        (r#"if has("id") and .id > 9 then 1 else .id.x? // true end"#, "true"),
         (r#"{id} | tojson | @uri"#, "%7B%22id%22%3A7%7D"),
     ] {
         assert_eq!(key(expression, RECORD).as_deref(), Ok(expected), "{expression}");
@@ -66,10 +63,7 @@ fn dangerous_expressions_are_rejected() {
         format!("\"{}\"", "\\n".repeat(2_500)),
     ];
     for expression in short.into_iter().chain(long.iter().map(String::as_str)) {
-        assert!(
-            compiled(&format!("{{k: ({expression})}}")).is_err(),
-            "{expression}"
-        );
+        assert!(compiled(&format!("{{k: ({expression})}}")).is_err(), "{expression}");
     }
 }
 
@@ -102,10 +96,7 @@ fn the_deepest_expressions_fit_the_stack() {
     ] {
         let mut expression = "tostring".to_owned();
         while let Ok(program) = compiled(&format!("{{k: ({expression} | length)}}")) {
-            assert!(
-                program.keys(b"1").is_ok() || template.contains('*'),
-                "{expression}"
-            );
+            assert!(program.keys(b"1").is_ok() || template.contains('*'), "{expression}");
             expression = template.replace('X', &format!("({expression})"));
         }
     }

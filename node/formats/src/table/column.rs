@@ -89,8 +89,7 @@ impl Column {
 
     /// The start of a row's bytes or children.
     pub(super) fn start(&self, row: usize) -> usize {
-        row.checked_sub(1)
-            .map_or(0, |previous| self.values[previous] as usize)
+        row.checked_sub(1).map_or(0, |previous| self.values[previous] as usize)
     }
 
     pub(super) fn truncate(&mut self, rows: usize) {
@@ -125,10 +124,9 @@ impl Column {
                 Arc::new(numbers.with_precision_and_scale(precision, scale as i8)?)
             }
             Kind::Date => Arc::new(self.numbers::<Date32Type>(|n| n as i32)),
-            Kind::Timestamp => Arc::new(
-                self.numbers::<TimestampMicrosecondType>(|n| n as i64)
-                    .with_timezone_utc(),
-            ),
+            Kind::Timestamp => {
+                Arc::new(self.numbers::<TimestampMicrosecondType>(|n| n as i64).with_timezone_utc())
+            }
             Kind::String { .. } => Arc::new(StringArray::try_from_binary(self.binary()?)?),
             Kind::Binary => Arc::new(self.binary()?),
             Kind::Array => {
@@ -139,13 +137,7 @@ impl Column {
             Kind::Map => {
                 let entries = self.fields(None)?;
                 let field = Field::new("key_value", entries.data_type().clone(), false).into();
-                Arc::new(MapArray::try_new(
-                    field,
-                    self.offsets(),
-                    entries,
-                    self.nulls(),
-                    false,
-                )?)
+                Arc::new(MapArray::try_new(field, self.offsets(), entries, self.nulls(), false)?)
             }
             Kind::Struct => Arc::new(self.fields(self.nulls())?),
         })
@@ -178,8 +170,6 @@ impl Column {
     }
 
     fn nulls(&self) -> Option<NullBuffer> {
-        self.valid
-            .contains(&false)
-            .then(|| self.valid.iter().copied().collect())
+        self.valid.contains(&false).then(|| self.valid.iter().copied().collect())
     }
 }

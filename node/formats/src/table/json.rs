@@ -43,18 +43,12 @@ impl Reader {
         };
         let mut mappings = BTreeMap::new();
         match rules {
-            JsonReader::OpenX {
-                case_insensitive,
-                dots_to_underscores,
-                column_keys,
-            } => {
+            JsonReader::OpenX { case_insensitive, dots_to_underscores, column_keys } => {
                 reader.is_openx = true;
                 reader.lowercases = *case_insensitive;
                 reader.replaces_dots = *dots_to_underscores;
                 mappings.extend(
-                    column_keys
-                        .iter()
-                        .map(|(name, key)| (name.to_lowercase(), key.as_str())),
+                    column_keys.iter().map(|(name, key)| (name.to_lowercase(), key.as_str())),
                 );
             }
             JsonReader::Hive { timestamp_formats } => {
@@ -69,11 +63,7 @@ impl Reader {
         for (position, child) in column.children.iter_mut().enumerate() {
             let mapped = mappings.get(&child.name.to_lowercase()).copied();
             let key = self.field_key(mapped.unwrap_or(&child.name).into());
-            column
-                .positions
-                .entry(key.into_owned())
-                .or_default()
-                .push(position);
+            column.positions.entry(key.into_owned()).or_default().push(position);
             self.index(child, mappings);
         }
     }
@@ -95,10 +85,8 @@ impl Reader {
     fn fields(&mut self, object: Members, column: &mut Column) -> Outcome {
         let mut values = vec!["null"; column.children.len()];
         for (Text(key), value) in object.0 {
-            let positions = column
-                .positions
-                .get(&*key)
-                .or_else(|| column.positions.get(&*self.field_key(key)));
+            let positions =
+                column.positions.get(&*key).or_else(|| column.positions.get(&*self.field_key(key)));
             for position in positions.into_iter().flatten() {
                 values[*position] = value.get();
             }
@@ -149,14 +137,7 @@ impl Reader {
         let lowercases = self.is_openx && self.lowercases;
         let mut entries = BTreeMap::new();
         for (Text(key), value) in object.0 {
-            entries.insert(
-                if lowercases {
-                    key.to_lowercase().into()
-                } else {
-                    key
-                },
-                value,
-            );
+            entries.insert(if lowercases { key.to_lowercase().into() } else { key }, value);
         }
         for (key, value) in entries {
             let keys = &mut map.children[0];

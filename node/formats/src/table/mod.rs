@@ -39,13 +39,7 @@ impl Table {
         let output = Output::default();
         let writer =
             Writer::new(&rows, format, output.clone()).map_err(|error| error.to_string())?;
-        Ok(Table {
-            rows,
-            batch_bytes: 0,
-            reader,
-            writer,
-            output,
-        })
+        Ok(Table { rows, batch_bytes: 0, reader, writer, output })
     }
 
     fn write_batch(&mut self) -> io::Result<()> {

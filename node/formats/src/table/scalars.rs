@@ -13,11 +13,8 @@ pub(super) fn push(text: &str, column: &mut Column, timestamps: &Timestamps) -> 
         Kind::Boolean if text.eq_ignore_ascii_case("true") => 1,
         Kind::Boolean if text.eq_ignore_ascii_case("false") => 0,
         Kind::Integer { bits } => {
-            let number = text
-                .parse::<i64>()
-                .ok()
-                .map(i128::from)
-                .or_else(|| Some(digits(text, 0)?.0))?;
+            let number =
+                text.parse::<i64>().ok().map(i128::from).or_else(|| Some(digits(text, 0)?.0))?;
             matches!(number >> (bits - 1), 0 | -1).then_some(number)?
         }
         Kind::Float => bits_of(text.parse::<f32>().ok()?.into())?,
@@ -76,10 +73,7 @@ fn digits(text: &str, scale: u8) -> Option<(i128, u8)> {
     let (sign, text) = text.strip_prefix('-').map_or((1, text), |rest| (-1, rest));
     let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
     let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
-    let mut digits = whole
-        .bytes()
-        .chain(fraction.bytes())
-        .map(|digit| digit.wrapping_sub(b'0'));
+    let mut digits = whole.bytes().chain(fraction.bytes()).map(|digit| digit.wrapping_sub(b'0'));
     let exponent: i16 = exponent.parse().ok()?;
     if whole.is_empty() || exponent > 308 || digits.clone().any(|digit| digit > 9) {
         return None;
@@ -87,9 +81,7 @@ fn digits(text: &str, scale: u8) -> Option<(i128, u8)> {
     let length = whole.len() as i64 + i64::from(exponent) + i64::from(scale);
     let mut number: i128 = 0;
     for _ in 0..length {
-        number = number
-            .checked_mul(10)?
-            .checked_add(digits.next().unwrap_or(0).into())?;
+        number = number.checked_mul(10)?.checked_add(digits.next().unwrap_or(0).into())?;
     }
     Some((sign * number, digits.next().filter(|_| length >= 0).unwrap_or(0)))
 }

@@ -7,24 +7,17 @@ use super::column::{Column, Kind};
 /// The most columns, including nested ones. Each has its own buffers in a Parquet writer.
 const COLUMNS_MAX: usize = 2_000;
 const DEPTH_MAX: usize = 16;
-const STRING: Kind = Kind::String {
-    chars_max: usize::MAX,
-};
+const STRING: Kind = Kind::String { chars_max: usize::MAX };
 
 /// Returns a struct whose fields are the table's columns.
 pub(super) fn parse(columns: &[(String, String)]) -> Result<Column, String> {
-    let mut parser = Parser {
-        rest: "",
-        columns: 0,
-    };
+    let mut parser = Parser { rest: "", columns: 0 };
     let mut fields = Vec::new();
     for (name, hive_type) in columns {
         parser.rest = hive_type;
         let column = parser.column(name, 0).filter(|_| parser.rest.trim().is_empty());
         if parser.columns > COLUMNS_MAX {
-            return Err(format!(
-                "The table has more than {COLUMNS_MAX} columns and fields."
-            ));
+            return Err(format!("The table has more than {COLUMNS_MAX} columns and fields."));
         }
         fields.push(column.ok_or_else(|| {
             format!("The type of column {name} is malformed or not supported: {hive_type:.200}")
@@ -79,10 +72,8 @@ impl<'a> Parser<'a> {
             }
             self.skip(')')?;
         }
-        let decimal = |precision, scale| Kind::Decimal {
-            precision: precision as u8,
-            scale: scale as u8,
-        };
+        let decimal =
+            |precision, scale| Kind::Decimal { precision: precision as u8, scale: scale as u8 };
         Some(match (word, &numbers[..]) {
             ("boolean", []) => Kind::Boolean,
             ("tinyint", []) => Kind::Integer { bits: 8 },
@@ -99,9 +90,9 @@ impl<'a> Parser<'a> {
             ("date", []) => Kind::Date,
             ("timestamp", []) => Kind::Timestamp,
             ("string", []) => STRING,
-            ("char" | "varchar", &[length @ 1..=u16::MAX]) => Kind::String {
-                chars_max: length.into(),
-            },
+            ("char" | "varchar", &[length @ 1..=u16::MAX]) => {
+                Kind::String { chars_max: length.into() }
+            }
             ("binary", []) => Kind::Binary,
             _ => return None,
         })
@@ -112,9 +103,7 @@ impl<'a> Parser<'a> {
         (word, self.rest) = match self.skip('`') {
             Some(()) => self.rest.split_once('`')?,
             None => self.rest.split_at(
-                self.rest
-                    .find(['<', '>', '(', ')', ',', ':'])
-                    .unwrap_or(self.rest.len()),
+                self.rest.find(['<', '>', '(', ')', ',', ':']).unwrap_or(self.rest.len()),
             ),
         };
         Some(word.trim()).filter(|word| !word.is_empty())

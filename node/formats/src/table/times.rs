@@ -14,10 +14,7 @@ const FORMATS_MAX: usize = 32;
 /// The timestamp formats of a deserializer.
 pub(super) enum Timestamps {
     OpenX,
-    Hive {
-        millis: bool,
-        patterns: Vec<Vec<Item<'static>>>,
-    },
+    Hive { millis: bool, patterns: Vec<Vec<Item<'static>>> },
 }
 
 impl Timestamps {
@@ -27,17 +24,11 @@ impl Timestamps {
             return Err(format!("TimestampFormats has more than {FORMATS_MAX} entries."));
         }
         let millis = formats.iter().any(|format| format == "millis");
-        let patterns = formats
-            .iter()
-            .map(String::as_str)
-            .filter(|format| *format != "millis");
+        let patterns = formats.iter().map(String::as_str).filter(|format| *format != "millis");
         let patterns = patterns.chain(["yyyy-MM-dd HH:mm:ss.S"]).map(|pattern| {
             joda(pattern).ok_or_else(|| format!("The timestamp format {pattern} is not supported."))
         });
-        Ok(Timestamps::Hive {
-            millis,
-            patterns: patterns.collect::<Result<_, _>>()?,
-        })
+        Ok(Timestamps::Hive { millis, patterns: patterns.collect::<Result<_, _>>()? })
     }
 
     /// Microseconds since the epoch.
@@ -56,10 +47,7 @@ impl Timestamps {
             },
             Timestamps::Hive { millis, patterns } => {
                 let number = || text.parse::<i64>().ok().filter(|_| *millis)?.checked_mul(1_000);
-                patterns
-                    .iter()
-                    .find_map(|items| by_pattern(text, items))
-                    .or_else(number)?
+                patterns.iter().find_map(|items| by_pattern(text, items)).or_else(number)?
             }
         };
         MICROS.contains(&micros).then_some(micros)
@@ -77,11 +65,7 @@ fn by_pattern(text: &str, items: &[Item]) -> Option<i64> {
     chrono::format::parse(&mut parsed, text, items.iter()).ok()?;
     // These are defaults: a field that the text has set does not change.
     let _ = (parsed.set_month(1), parsed.set_day(1), parsed.set_offset(0));
-    let _ = (
-        parsed.set_ampm(false),
-        parsed.set_hour12(12),
-        parsed.set_minute(0),
-    );
+    let _ = (parsed.set_ampm(false), parsed.set_hour12(12), parsed.set_minute(0));
     Some(parsed.to_datetime().ok()?.timestamp_micros())
 }
 
@@ -117,8 +101,5 @@ fn joda(pattern: &str) -> Option<Vec<Item<'static>>> {
         format.push_str(item);
     }
     let is_complete = !is_quoted && format.to_lowercase().contains("%y");
-    StrftimeItems::new(&format)
-        .parse_to_owned()
-        .ok()
-        .filter(|_| is_complete)
+    StrftimeItems::new(&format).parse_to_owned().ok().filter(|_| is_complete)
 }

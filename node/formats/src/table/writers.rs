@@ -118,17 +118,13 @@ fn parquet_options(options: ParquetOptions) -> ArrowWriterOptions {
         })
         .set_data_page_size_limit(options.page_bytes)
         .set_dictionary_enabled(options.dictionary);
-    ArrowWriterOptions::new()
-        .with_properties(properties.build())
-        .with_skip_arrow_metadata(true)
+    ArrowWriterOptions::new().with_properties(properties.build()).with_skip_arrow_metadata(true)
 }
 
 fn check_avro_names(Column { name, children, .. }: &Column) -> Result<(), String> {
     let is_word = name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
     if !is_word || name.starts_with(|c: char| c.is_ascii_digit()) {
-        return Err(format!(
-            "The name {name} must match [A-Za-z_][A-Za-z0-9_]* for Avro."
-        ));
+        return Err(format!("The name {name} must match [A-Za-z_][A-Za-z0-9_]* for Avro."));
     }
     children.iter().try_for_each(check_avro_names)
 }

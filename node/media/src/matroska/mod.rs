@@ -246,9 +246,7 @@ impl Splitter {
         match head.id {
             TAGS if self.place != Place::Header => {
                 self.tags_bytes += head.bytes as u64 + size;
-                (self.tags_bytes <= TAGS_BYTES_MAX)
-                    .then_some(size)
-                    .ok_or(SplitError::TooManyTags)
+                (self.tags_bytes <= TAGS_BYTES_MAX).then_some(size).ok_or(SplitError::TooManyTags)
             }
             EBML | INFO | TRACKS | TIMESTAMP => Ok(size),
             SIMPLE_BLOCK | BLOCK => Ok(size.min(BLOCK_HEAD_BYTES_MAX)),
@@ -313,11 +311,7 @@ impl Splitter {
             return Ok(());
         }
         self.emit(element);
-        if ends_fragment {
-            self.end_fragment()
-        } else {
-            Ok(())
-        }
+        if ends_fragment { self.end_fragment() } else { Ok(()) }
     }
 
     /// Leaves the BlockGroup and the Cluster if they end here.
@@ -327,10 +321,7 @@ impl Splitter {
             ensure(self.place == Place::Cluster, "a cluster has no timecode")?;
             if let Some((_, has_reference)) = self.group.take() {
                 let block = self.block.take().ok_or(ebml::Malformed)?;
-                self.rules.frame(Block {
-                    is_key: !has_reference,
-                    ..block
-                })?;
+                self.rules.frame(Block { is_key: !has_reference, ..block })?;
             } else {
                 self.place = Place::AfterCluster;
                 self.cluster.1 = None;
@@ -345,9 +336,7 @@ impl Splitter {
 
     fn check_size(&self, end: u64) -> Result {
         let bytes = end - self.cluster.0 + self.late_tags.len() as u64;
-        (bytes <= FRAGMENT_BYTES_MAX)
-            .then_some(())
-            .ok_or(SplitError::TooLarge)
+        (bytes <= FRAGMENT_BYTES_MAX).then_some(()).ok_or(SplitError::TooLarge)
     }
 
     fn emit(&mut self, bytes: Bytes) {
@@ -364,8 +353,7 @@ impl Splitter {
         self.tags_bytes = 0;
         let summary = self.rules.end()?;
         if !self.late_tags.is_empty() {
-            self.events
-                .push_back(Event::Trailer(self.late_tags.split().freeze()));
+            self.events.push_back(Event::Trailer(self.late_tags.split().freeze()));
         }
         self.events.push_back(Event::End(summary));
         Ok(())

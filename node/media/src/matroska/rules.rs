@@ -27,11 +27,7 @@ impl Block {
     pub(super) fn parse(body: &[u8]) -> Result<Block> {
         let (track, length) = ebml::vint(body).ok_or(Malformed)?;
         let [high, low, flags] = *body[length..].first_chunk().ok_or(Malformed)?;
-        Ok(Block {
-            track,
-            offset: i16::from_be_bytes([high, low]),
-            is_key: flags & 0x80 != 0,
-        })
+        Ok(Block { track, offset: i16::from_be_bytes([high, low]), is_key: flags & 0x80 != 0 })
     }
 }
 
@@ -66,10 +62,7 @@ struct Frames {
 impl Rules {
     pub(super) fn info(&mut self, body: &[u8]) -> Result {
         if let Some(scale) = number(body, ebml::TIMESTAMP_SCALE) {
-            ensure(
-                (1..=SECOND_NS as u64).contains(&scale),
-                "the timestamp scale is out of range",
-            )?;
+            ensure((1..=SECOND_NS as u64).contains(&scale), "the timestamp scale is out of range")?;
             self.scale_ns.get_or_insert(scale as i64);
         }
         Ok(())
@@ -90,10 +83,7 @@ impl Rules {
             });
         }
         self.tracks.sort_by_key(|track| track.number);
-        ensure(
-            self.tracks.is_sorted_by(|a, b| a.number < b.number),
-            "two tracks have one number",
-        )
+        ensure(self.tracks.is_sorted_by(|a, b| a.number < b.number), "two tracks have one number")
     }
 
     pub(super) fn has_tracks(&self) -> bool {
@@ -139,15 +129,10 @@ impl Rules {
         let tags = &mut self.summary.tags;
         let before = tags.len();
         let groups = ebml::find_all(body, ebml::TAG);
-        tags.extend(
-            groups
-                .flat_map(|tag| ebml::find_all(tag, ebml::SIMPLE_TAG))
-                .map(|tag| {
-                    let text =
-                        |id| ebml::text(ebml::find(tag, id).unwrap_or_default()).into_owned();
-                    (text(ebml::TAG_NAME), text(ebml::TAG_STRING))
-                }),
-        );
+        tags.extend(groups.flat_map(|tag| ebml::find_all(tag, ebml::SIMPLE_TAG)).map(|tag| {
+            let text = |id| ebml::text(ebml::find(tag, id).unwrap_or_default()).into_owned();
+            (text(ebml::TAG_NAME), text(ebml::TAG_STRING))
+        }));
         if tags.iter().filter(|(name, _)| !name.starts_with("AWS")).count() > USER_TAGS_MAX {
             return Err(SplitError::TooManyTags);
         }
@@ -160,12 +145,7 @@ impl Rules {
         if present().count() < self.tracks.len() && span_ns.is_none_or(|ns| ns > TOLERANCE_NS) {
             return Err(SplitError::FramesMissing);
         }
-        if let Some(Track {
-            frames: Some(frames),
-            frame_ns,
-            ..
-        }) = self.tracks.first()
-        {
+        if let Some(Track { frames: Some(frames), frame_ns, .. }) = self.tracks.first() {
             // Blocks have no durations. A lone frame is assumed to last as long as the one before.
             let average_ns = (frames.last_ns - frames.first_ns).checked_div(frames.count - 1);
             let end_ns = frames.last_ns + frame_ns.or(average_ns).unwrap_or(self.advance_ns);

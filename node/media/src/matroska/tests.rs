@@ -9,10 +9,7 @@ fn element(id: u32, children: &[&[u8]]) -> Vec<u8> {
 
 fn header() -> Vec<u8> {
     let track = |number| element(TRACK_ENTRY, &[&element(TRACK_NUMBER, &[&[number]])]);
-    let info = element(
-        INFO,
-        &[&element(TIMESTAMP_SCALE, &[&2_000_000_u32.to_be_bytes()])],
-    );
+    let info = element(INFO, &[&element(TIMESTAMP_SCALE, &[&2_000_000_u32.to_be_bytes()])]);
     let tracks = element(TRACKS, &[&track(2), &track(1)]);
     [element(EBML, &[]), UNKNOWN_SEGMENT.into(), info, tracks].concat()
 }
@@ -26,28 +23,14 @@ fn tags(name: &str) -> Vec<u8> {
 fn live(timecode: u8) -> Vec<u8> {
     let block = |offset, flags| element(SIMPLE_BLOCK, &[&[0x81, 0, offset, flags], &[7; 20]]);
     let timecode = element(TIMESTAMP, &[&[timecode]]);
-    [
-        CLUSTER.to_be_bytes().into(),
-        vec![0xFF],
-        timecode,
-        block(0, 0x80),
-        block(10, 0),
-    ]
-    .concat()
+    [CLUSTER.to_be_bytes().into(), vec![0xFF], timecode, block(0, 0x80), block(10, 0)].concat()
 }
 
 /// A cluster with a size and one frame, which is not a key frame.
 fn sized(timecode: u8) -> Vec<u8> {
     let block = element(BLOCK, &[&[0x81, 0, 0, 0, 7]]);
     let group = element(BLOCK_GROUP, &[&block, &element(REFERENCE_BLOCK, &[&[1]])]);
-    element(
-        CLUSTER,
-        &[
-            &element(CRC_32, &[&[0; 4]]),
-            &element(TIMESTAMP, &[&[timecode]]),
-            &group,
-        ],
-    )
+    element(CLUSTER, &[&element(CRC_32, &[&[0; 4]]), &element(TIMESTAMP, &[&[timecode]]), &group])
 }
 
 fn document() -> Vec<u8> {
@@ -83,20 +66,10 @@ fn split(input: &[u8], mut piece_bytes: impl FnMut() -> usize) -> (Vec<Event>, O
 
 #[test]
 fn fragments_keep_their_bytes() {
-    let begin = |timecode| Event::Begin {
-        timecode,
-        time_ms: 2 * timecode,
-    };
+    let begin = |timecode| Event::Begin { timecode, time_ms: 2 * timecode };
     let end = |starts_with_key, names: &[&str]| {
-        let tags = names
-            .iter()
-            .map(|name| (name.to_string(), String::new()))
-            .collect();
-        Event::End(Summary {
-            duration_ms: 40,
-            starts_with_key,
-            tags,
-        })
+        let tags = names.iter().map(|name| (name.to_string(), String::new())).collect();
+        Event::End(Summary { duration_ms: 40, starts_with_key, tags })
     };
     let expected = vec![
         Event::Header(header().into()),

@@ -60,10 +60,7 @@ async fn gather(backend: &Backend) -> Result<pb::ClusterStatus, ApiError> {
         let message = format!("The cluster has over {GROUPS_MAX} groups. Run `millrace status`.");
         return Err(invalid(message));
     }
-    let me = catalog
-        .nodes()
-        .into_iter()
-        .find(|node| node.node_id == catalog.peers().me().0);
+    let me = catalog.nodes().into_iter().find(|node| node.node_id == catalog.peers().me().0);
     let me = me.ok_or_else(error::service_unavailable)?;
     let status = status::of_cluster(&backend.env, &me.admin_address).await;
     let mut status = status.map_err(|_| error::service_unavailable())?;
@@ -103,10 +100,10 @@ fn describe(node: &pb::Node) -> ClusterNode {
         (.., true) => "draining",
         _ => "ready",
     };
-    let certificates = node.certificates.iter().map(|(name, expiry)| Certificate {
-        name: name.clone(),
-        expiry_time: *expiry,
-    });
+    let certificates = node
+        .certificates
+        .iter()
+        .map(|(name, expiry)| Certificate { name: name.clone(), expiry_time: *expiry });
     let disk = node.disk_total_bytes.zip(node.disk_free_bytes);
     ClusterNode {
         id: node.id,
@@ -123,11 +120,7 @@ fn describe(node: &pb::Node) -> ClusterNode {
 }
 
 fn name(group: &pb::Group) -> String {
-    format!(
-        "{} ({})",
-        GroupId(group.id),
-        group.queue.as_ref().unwrap_or(&group.kind)
-    )
+    format!("{} ({})", GroupId(group.id), group.queue.as_ref().unwrap_or(&group.kind))
 }
 
 struct Problems(Vec<Verdict>);
@@ -144,34 +137,16 @@ impl Problems {
             self.add(Warning, "NodeUnreachable", summary, &advice, "events --kind node");
         } else if !node.ready {
             let summary = format!("Node {id} is not ready for clients.");
-            self.add(
-                Warning,
-                "NodeNotReady",
-                summary,
-                "Its log says what it waits for.",
-                events,
-            );
+            self.add(Warning, "NodeNotReady", summary, "Its log says what it waits for.", events);
         }
         if node.stuck {
             let summary = format!("Node {id} cannot be drained: there are too few other nodes.");
             let undo = format!("cluster drain {id} --undo");
-            self.add(
-                Warning,
-                "DrainStuck",
-                summary,
-                "Add a node, or cancel the drain.",
-                &undo,
-            );
+            self.add(Warning, "DrainStuck", summary, "Add a node, or cancel the drain.", &undo);
         }
         for seed in &node.strangers {
             let summary = format!("The seed {seed} of node {id} belongs to another cluster.");
-            self.add(
-                Warning,
-                "ForeignSeed",
-                summary,
-                "Correct the node's seeds.",
-                "status",
-            );
+            self.add(Warning, "ForeignSeed", summary, "Correct the node's seeds.", "status");
         }
     }
 
@@ -229,13 +204,7 @@ impl Problems {
         for group in &status.groups {
             if let Some(reason) = &group.stuck {
                 let summary = format!("The move of {} is stuck: {reason}.", name(group));
-                self.add(
-                    Warning,
-                    "MoveStuck",
-                    summary,
-                    "Check its nodes.",
-                    "events --kind move",
-                );
+                self.add(Warning, "MoveStuck", summary, "Check its nodes.", "events --kind move");
             }
         }
     }

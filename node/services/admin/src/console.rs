@@ -49,9 +49,7 @@ pub(crate) fn serve(head: &Parts) -> Option<Response<Body>> {
     }
     let (path, response) = (head.uri.path(), Response::builder());
     if path == CONSOLE_PATH.trim_end_matches('/') || is_visit(head) {
-        let response = response
-            .status(StatusCode::FOUND)
-            .header(header::LOCATION, CONSOLE_PATH);
+        let response = response.status(StatusCode::FOUND).header(header::LOCATION, CONSOLE_PATH);
         return response.body(Body::default()).ok();
     }
     let name = path.strip_prefix(CONSOLE_PATH)?;
@@ -68,10 +66,7 @@ pub(crate) fn serve(head: &Parts) -> Option<Response<Body>> {
         .header(header::REFERRER_POLICY, "no-referrer")
         .header("cross-origin-opener-policy", "same-origin");
     match contains(head, header::IF_NONE_MATCH, etag) {
-        true => response
-            .status(StatusCode::NOT_MODIFIED)
-            .body(Body::default())
-            .ok(),
+        true => response.status(StatusCode::NOT_MODIFIED).body(Body::default()).ok(),
         false => response.body(Body::Whole(Bytes::from_static(content))).ok(),
     }
 }

@@ -69,10 +69,7 @@ impl Question for ReadJournal {
 fn text(event: &Event, shows_subject: bool) -> String {
     let mut words = vec![event.action.clone()];
     words.extend((shows_subject && !event.subject.is_empty()).then(|| event.subject.clone()));
-    let fields = event
-        .fields
-        .iter()
-        .filter(|(name, _)| !OMITTED.contains(&name.as_str()));
+    let fields = event.fields.iter().filter(|(name, _)| !OMITTED.contains(&name.as_str()));
     // Clients choose some values, which must not pass for further fields.
     words.extend(fields.map(|(name, value)| match value.contains([' ', '=', '"']) {
         true => format!("{name}={value:?}"),

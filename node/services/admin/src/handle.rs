@@ -17,11 +17,7 @@ pub(crate) struct Handle {
 
 impl Handle {
     pub(crate) fn new(queue: &QueueView, group: GroupId, sequence: u64) -> Handle {
-        Handle {
-            created_ms: queue.record.created_ms,
-            group,
-            sequence,
-        }
+        Handle { created_ms: queue.record.created_ms, group, sequence }
     }
 
     pub(crate) fn parse(text: &str) -> Option<Handle> {

@@ -82,9 +82,7 @@ impl Matcher {
     }
 
     fn is_in(&self, body: &[u8]) -> bool {
-        self.contains
-            .as_ref()
-            .is_none_or(|text| String::from_utf8_lossy(body).contains(text))
+        self.contains.as_ref().is_none_or(|text| String::from_utf8_lossy(body).contains(text))
     }
 }
 
@@ -111,10 +109,7 @@ pub(crate) fn reject_options(
 /// Whether a message has the peek's `Group` and one of its `MessageIds`.
 pub(crate) fn is_named(peek: &Peek, message: &Message) -> bool {
     (peek.group.is_none() || peek.group == message.group)
-        && peek
-            .message_ids
-            .as_ref()
-            .is_none_or(|ids| ids.contains(&message.id))
+        && peek.message_ids.as_ref().is_none_or(|ids| ids.contains(&message.id))
 }
 
 /// The error for a token that this resource did not issue.
@@ -158,15 +153,9 @@ struct EnvelopeAttribute {
 
 fn unwrap_sns(body: &[u8]) -> Option<Inner> {
     let envelope: Envelope = serde_json::from_slice(body).ok()?;
-    let attributes =
-        envelope
-            .message_attributes
-            .into_iter()
-            .map(|(name, given)| MessageAttribute {
-                name,
-                data_type: given.r#type,
-                value: given.value.into(),
-            });
+    let attributes = envelope.message_attributes.into_iter().map(|(name, given)| {
+        MessageAttribute { name, data_type: given.r#type, value: given.value.into() }
+    });
     (envelope.r#type == "Notification" && envelope.topic_arn.starts_with("arn:")).then(|| Inner {
         format: Format::Sns,
         bodies: vec![envelope.message.into()],
@@ -175,11 +164,7 @@ fn unwrap_sns(body: &[u8]) -> Option<Inner> {
 }
 
 fn unwrap_kpl(body: &Bytes) -> Option<Inner> {
-    let record = Record {
-        data: body.clone(),
-        kinesis: Some(Arc::default()),
-        ..Record::default()
-    };
+    let record = Record { data: body.clone(), kinesis: Some(Arc::default()), ..Record::default() };
     Some(Inner {
         format: Format::Kpl,
         bodies: split_kpl(&record)?.into_iter().map(|part| part.data).collect(),

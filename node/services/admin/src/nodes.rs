@@ -34,11 +34,7 @@ pub(crate) async fn ask_all<Q: Question>(
     backend: &Backend,
     question: &Q,
 ) -> BTreeMap<NodeId, Q::Answer> {
-    let nodes = backend
-        .catalog
-        .nodes()
-        .into_iter()
-        .map(|node| NodeId(node.node_id));
+    let nodes = backend.catalog.nodes().into_iter().map(|node| NodeId(node.node_id));
     let answers =
         nodes.map(|node| async move { Some((node, ask(backend, node, question).await?)) });
     join_all(answers).await.into_iter().flatten().collect()
@@ -50,10 +46,7 @@ pub(crate) async fn ask<Q: Question>(
     node: NodeId,
     question: &Q,
 ) -> Option<Q::Answer> {
-    let answer = backend
-        .router
-        .call_service_at(node, call(question), TIMEOUT)
-        .await?;
+    let answer = backend.router.call_service_at(node, call(question), TIMEOUT).await?;
     serde_json::from_slice(&answer.payload).ok()
 }
 
@@ -63,10 +56,7 @@ pub(crate) async fn ask_leader<Q: Question>(
     partition: &Partition,
     question: &Q,
 ) -> Result<Q::Answer, ServiceCallError> {
-    let answer = backend
-        .router
-        .call_service(partition, call(question), LEADER_TIMEOUT)
-        .await?;
+    let answer = backend.router.call_service(partition, call(question), LEADER_TIMEOUT).await?;
     serde_json::from_slice(&answer.payload).map_err(|_| ServiceCallError::Lost)
 }
 

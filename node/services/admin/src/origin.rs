@@ -11,9 +11,7 @@ const TOO_MANY_RECEIVES: &str = "too many receives";
 pub(crate) fn dead_letter(attributes: &Attributes) -> Option<DeadLetter> {
     let source = Some(attributes.source()).filter(|source| !source.is_empty())?;
     let origin = attributes.origin.as_deref();
-    let cause = origin
-        .map(|origin| origin.cause.as_str())
-        .filter(|cause| !cause.is_empty());
+    let cause = origin.map(|origin| origin.cause.as_str()).filter(|cause| !cause.is_empty());
     let attempts = origin.map_or(attributes.received_before, |origin| origin.attempts);
     Some(DeadLetter {
         source_arn: source.to_owned(),

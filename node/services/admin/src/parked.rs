@@ -50,9 +50,7 @@ pub(crate) async fn rows(
     if let Some((_, rows)) = cache.lock().groups.get(&group).filter(|known| known.0 == last) {
         return Some((applied, rows.clone()));
     }
-    let turn = timeout_at(deadline, admin.parked_rows.turn.clone().lock_owned())
-        .await
-        .ok()?;
+    let turn = timeout_at(deadline, admin.parked_rows.turn.clone().lock_owned()).await.ok()?;
     let read = tokio::spawn(async move {
         let _turn = turn;
         let rows = Arc::new(groups.parked_rows(group, table).await?);
@@ -60,9 +58,8 @@ pub(crate) async fn rows(
         if cache.bytes >= BYTES_MAX {
             *cache = Cache::default();
         }
-        cache.bytes += rows
-            .iter()
-            .fold(OVERHEAD_BYTES, |sum, row| sum + row.len() + OVERHEAD_BYTES);
+        cache.bytes +=
+            rows.iter().fold(OVERHEAD_BYTES, |sum, row| sum + row.len() + OVERHEAD_BYTES);
         cache.groups.insert(group, (last, rows.clone()));
         Some((applied, rows))
     });

@@ -6,11 +6,7 @@ use api_wire::error::ApiError;
 use crate::{Context, queues, streams, topics};
 
 pub(crate) async fn peek_messages(context: &Context<'_>, input: Peek) -> Result<Page, ApiError> {
-    if input
-        .start_time
-        .zip(input.end_time)
-        .is_some_and(|(start, end)| start > end)
-    {
+    if input.start_time.zip(input.end_time).is_some_and(|(start, end)| start > end) {
         return Err(invalid("StartTime must not be after EndTime."));
     }
     let _turn = context.service.scans.turn(context).await?;

@@ -40,10 +40,7 @@ fn on_resource(request: &Request<'_>, arn: &str) -> Checked {
         return Ok(());
     };
     for other in equivalents(&action) {
-        let decision = request
-            .backend
-            .access
-            .decide(&request.requester, other, &target, &keys);
+        let decision = request.backend.access.decide(&request.requester, other, &target, &keys);
         if decision.is_explicit_deny() {
             return request.authorize(other, &target, &keys);
         }
@@ -56,11 +53,9 @@ fn on_resource(request: &Request<'_>, arn: &str) -> Checked {
 fn equivalents(action: &str) -> &'static [&'static str] {
     match action {
         "sqs:PeekMessages" => &["sqs:ReceiveMessage"],
-        "sqs:RedriveMessages" => &[
-            "sqs:ReceiveMessage",
-            "sqs:DeleteMessage",
-            "sqs:StartMessageMoveTask",
-        ],
+        "sqs:RedriveMessages" => {
+            &["sqs:ReceiveMessage", "sqs:DeleteMessage", "sqs:StartMessageMoveTask"]
+        }
         "sqs:DeleteMessages" => &["sqs:DeleteMessage"],
         "sqs:ReleaseMessages" => &["sqs:ChangeMessageVisibility"],
         "sns:PeekMessages" => &["sns:Subscribe"],

@@ -46,17 +46,9 @@ pub(crate) async fn store(
         Source::S3(object) => (open(context, role, &object).await?, Some(object)),
     };
     let max = if is_sql { SCRIPT_BYTES_MAX } else { JAR_BYTES_MAX };
-    ensure(
-        (1..=max).contains(&bytes),
-        format!("The code must have 1 to {max} bytes."),
-    )?;
+    ensure((1..=max).contains(&bytes), format!("The code must have 1 to {max} bytes."))?;
     let id = format!("{}.{}", application.name, random_id(&backend.env));
-    let mut file = Code {
-        id,
-        is_sql,
-        bytes,
-        sha256: String::new(),
-    };
+    let mut file = Code { id, is_sql, bytes, sha256: String::new() };
     let copied = copy(context, application, &file, body).await;
     if copied.is_err() {
         files::discard(backend, application, &file.id).await;
@@ -74,9 +66,7 @@ pub(crate) async fn read(
     id: &str,
     offset: u64,
 ) -> Result<Bytes> {
-    let is_own = id
-        .rsplit_once('.')
-        .is_some_and(|(name, _)| name == application.name);
+    let is_own = id.rsplit_once('.').is_some_and(|(name, _)| name == application.name);
     ensure(is_own, "The code does not belong to this application.")?;
     files::read::<Application>(backend, application, id, offset).await
 }
@@ -93,11 +83,7 @@ pub(crate) async fn open(
         matches!(object.version.as_deref(), None | Some("" | "null")),
         "ObjectVersion is not supported, because buckets have no versions.",
     )?;
-    let opened = context
-        .service
-        .objects
-        .open(role, bucket.resource, &object.key)
-        .await;
+    let opened = context.service.objects.open(role, bucket.resource, &object.key).await;
     let (head, body) = match opened.map_err(|error| (error.spec(), error)) {
         Ok(response) => response.into_parts(),
         Err((spec, _)) if spec.fault == Fault::Receiver && spec.json_status != 501 => {

@@ -71,10 +71,7 @@ pub(crate) async fn list_application_versions(
     };
     let all = application.versions.keys().rev().map(|&id| (id, summary(id)));
     let (page, next_token) = store::page(context, name, input.next_token, input.limit, all)?;
-    Ok(ListApplicationVersionsOutput {
-        application_version_summaries: Some(page),
-        next_token,
-    })
+    Ok(ListApplicationVersionsOutput { application_version_summaries: Some(page), next_token })
 }
 
 pub(crate) async fn detail(
@@ -142,14 +139,11 @@ async fn content(
         (content.code_md5, content.code_size) = (Some(stored.md5.clone()), Some(stored.file.bytes));
     }
     content.s3_application_code_location_description =
-        stored
-            .origin
-            .clone()
-            .map(|object| S3ApplicationCodeLocationDescription {
-                bucket_arn: object.bucket_arn,
-                file_key: object.key,
-                object_version: object.version,
-            });
+        stored.origin.clone().map(|object| S3ApplicationCodeLocationDescription {
+            bucket_arn: object.bucket_arn,
+            file_key: object.key,
+            object_version: object.version,
+        });
     Ok(content)
 }
 
@@ -158,23 +152,18 @@ fn configuration(
     content: Option<CodeContentDescription>,
     run: Option<RunConfigurationDescription>,
 ) -> ApplicationConfigurationDescription {
-    let code = version
-        .is_sql
-        .map(|is_sql| ApplicationCodeConfigurationDescription {
-            code_content_type: match is_sql {
-                true => CodeContentType::Plaintext,
-                false => CodeContentType::Zipfile,
-            },
-            code_content_description: content,
-        });
-    let group = |(property_group_id, property_map)| PropertyGroup {
-        property_group_id,
-        property_map,
-    };
-    let groups = Vec::from_iter(version.properties.clone().into_iter().map(group));
-    let properties = (!groups.is_empty()).then_some(EnvironmentPropertyDescriptions {
-        property_group_descriptions: Some(groups),
+    let code = version.is_sql.map(|is_sql| ApplicationCodeConfigurationDescription {
+        code_content_type: match is_sql {
+            true => CodeContentType::Plaintext,
+            false => CodeContentType::Zipfile,
+        },
+        code_content_description: content,
     });
+    let group =
+        |(property_group_id, property_map)| PropertyGroup { property_group_id, property_map };
+    let groups = Vec::from_iter(version.properties.clone().into_iter().map(group));
+    let properties = (!groups.is_empty())
+        .then_some(EnvironmentPropertyDescriptions { property_group_descriptions: Some(groups) });
     let snapshots = ApplicationSnapshotConfigurationDescription {
         snapshots_enabled: version.snapshots_enabled,
         snapshot_mode: Some(SnapshotMode::ApplicationSnapshotsLegacy),

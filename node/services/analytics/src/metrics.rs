@@ -26,10 +26,7 @@ node_core::declare_metrics! {
         "Failed checkpoints of an application's job.";
 }
 
-static ANALYTICS: Namespace = Namespace {
-    name: "AWS/KinesisAnalytics",
-    dimension: "Application",
-};
+static ANALYTICS: Namespace = Namespace { name: "AWS/KinesisAnalytics", dimension: "Application" };
 
 pub(crate) const LAG_NAME: &str = "millisBehindLatest";
 pub(crate) const RESTARTS_NAME: &str = "numRestarts";
@@ -52,20 +49,13 @@ const PUBLISHED: &[(&str, &str)] = &[
 
 /// Flink has negative values for what it does not know yet.
 pub(crate) fn value(report: &Report, name: &str) -> Option<u64> {
-    report
-        .metrics
-        .get(name)
-        .filter(|value| **value >= 0.0)
-        .map(|value| *value as u64)
+    report.metrics.get(name).filter(|value| **value >= 0.0).map(|value| *value as u64)
 }
 
 pub(crate) fn sample(leader: &Leader, gauges: &mut Gauges) {
     leader.each_active(&mut |application, report| {
         let readings = PUBLISHED.iter().filter_map(|(name, unit)| {
-            Some((
-                ANALYTICS.metric(name, unit),
-                Reading::Number(value(report?, name)?),
-            ))
+            Some((ANALYTICS.metric(name, unit), Reading::Number(value(report?, name)?)))
         });
         gauges.set(&application.key, readings.collect());
     });
@@ -75,11 +65,7 @@ pub(crate) fn collect(leader: &Leader, page: &mut Page) {
     let runners = leader.each_active(&mut |application, report| {
         let key = &application.key;
         let labels = || [&key.account, &key.region, &key.name].map(|text| text.clone().into());
-        page.gauge(
-            &UP,
-            labels(),
-            report.is_some_and(|one| one.phase == Phase::Running),
-        );
+        page.gauge(&UP, labels(), report.is_some_and(|one| one.phase == Phase::Running));
         for (metric, name) in [(&LAG, LAG_NAME), (&CHECKPOINT, CHECKPOINT_NAME)] {
             if let Some(ms) = report.and_then(|report| value(report, name)) {
                 page.gauge(metric, labels(), Duration::from_millis(ms));

@@ -37,16 +37,13 @@ impl ApplicationOutline {
     pub async fn all(backend: &Backend, account: &str, region: &str) -> Vec<ApplicationOutline> {
         let mut first = ResourceKey::default().with_type(ResourceType::Application);
         (first.account, first.region) = (account.to_owned(), region.to_owned());
-        let all = store::scan(backend, &first, &|key| {
-            key.account == account && key.region == region
-        });
+        let all =
+            store::scan(backend, &first, &|key| key.account == account && key.region == region);
         let mut reports = match all.iter().any(|one| one.lifecycle.needs_flink()) {
             true => runners::reports(backend, first).await.unwrap_or_default(),
             false => Default::default(),
         };
-        all.iter()
-            .map(|one| outline(one, reports.remove(&one.id)))
-            .collect()
+        all.iter().map(|one| outline(one, reports.remove(&one.id))).collect()
     }
 }
 

@@ -39,12 +39,7 @@ fn create(request: &Request<'_>, input: &CreateApplicationInput) -> Result<()> {
     let keys = request_tags(pairs(input.tags.as_deref().unwrap_or_default()));
     check(request, &request.action(), &input.application_name, &keys)?;
     if input.tags.is_some() {
-        check(
-            request,
-            "kinesisanalytics:TagResource",
-            &input.application_name,
-            &keys,
-        )?;
+        check(request, "kinesisanalytics:TagResource", &input.application_name, &keys)?;
     }
     node_iam::pass_role(request, &input.service_execution_role, PRINCIPAL)
 }

@@ -30,10 +30,7 @@ pub(crate) fn key(caller: &Caller, name: &str) -> ResourceKey {
 /// An application with all changes that were acknowledged before the call.
 pub(crate) async fn current(context: &Context<'_>, name: &str) -> Result<Arc<View<Application>>> {
     context.catch_up().await?;
-    let found = context
-        .backend
-        .catalog
-        .resource_here(&key(&context.call.caller, name));
+    let found = context.backend.catalog.resource_here(&key(&context.call.caller, name));
     found.ok_or_else(|| missing(name))
 }
 
@@ -44,14 +41,10 @@ pub(crate) fn scan(
     is_wanted: &dyn Fn(&ResourceKey) -> bool,
 ) -> Vec<Arc<View<Application>>> {
     let keys = backend.catalog.read(|catalog| {
-        let keys = catalog
-            .all_from(first.clone())
-            .filter_map(|record| record.key.clone());
+        let keys = catalog.all_from(first.clone()).filter_map(|record| record.key.clone());
         Vec::from_iter(keys.take_while(is_wanted))
     });
-    keys.iter()
-        .filter_map(|key| backend.catalog.resource_here(key))
-        .collect()
+    keys.iter().filter_map(|key| backend.catalog.resource_here(key)).collect()
 }
 
 /// Edits an application. An SDK's retry gets the record that its first attempt wrote.
@@ -92,10 +85,7 @@ pub(crate) async fn remove(backend: &Backend, application: &View<Application>) -
 }
 
 async fn is_applied(backend: &Backend, op: CatalogOp) -> bool {
-    matches!(
-        backend.internal().catalog(op).await,
-        Ok(CatalogAnswer::Resource(_))
-    )
+    matches!(backend.internal().catalog(op).await, Ok(CatalogAnswer::Resource(_)))
 }
 
 pub(crate) fn now_ms(backend: &Backend) -> Result<u64> {

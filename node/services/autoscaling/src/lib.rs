@@ -31,9 +31,7 @@ pub struct AutoScaling {
 impl AutoScaling {
     /// Creates the service.
     pub fn new(templates: &Templates) -> AutoScaling {
-        AutoScaling {
-            templates: templates.clone(),
-        }
+        AutoScaling { templates: templates.clone() }
     }
 }
 

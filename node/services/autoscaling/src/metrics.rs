@@ -22,10 +22,8 @@ node_core::declare_metrics! {
         "1 while the group's back end fails, else 0.";
 }
 
-const NAMESPACE: Namespace = Namespace {
-    name: "AWS/AutoScaling",
-    dimension: "AutoScalingGroupName",
-};
+const NAMESPACE: Namespace =
+    Namespace { name: "AWS/AutoScaling", dimension: "AutoScalingGroupName" };
 /// The most groups with series on a page.
 const GROUPS_MAX: usize = 1_000;
 
@@ -52,9 +50,7 @@ pub(crate) async fn sample(backend: &Backend, gauges: &mut Gauges) {
             ("GroupTerminatingInstances", group.count(State::Terminating)),
             ("GroupTotalInstances", group.instances.len() as u32),
         ];
-        let enabled = sizes
-            .into_iter()
-            .filter(|(name, _)| group.metrics.contains(*name));
+        let enabled = sizes.into_iter().filter(|(name, _)| group.metrics.contains(*name));
         let readings = enabled
             .map(|(name, size)| (NAMESPACE.metric(name, "None"), Reading::Number(size.into())));
         let key = ResourceKey {

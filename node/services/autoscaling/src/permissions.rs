@@ -51,10 +51,7 @@ pub(crate) fn blank(request: &Request<'_>, name: &str) -> Group {
 }
 
 pub(crate) fn tag_keys(tags: &[Tag]) -> Keys {
-    request_tags(
-        tags.iter()
-            .map(|tag| (&tag.key, tag.value.as_deref().unwrap_or_default())),
-    )
+    request_tags(tags.iter().map(|tag| (&tag.key, tag.value.as_deref().unwrap_or_default())))
 }
 
 pub(crate) fn size_keys(min: Option<u32>, max: Option<u32>) -> Keys {
@@ -68,11 +65,5 @@ pub(crate) fn size_keys(min: Option<u32>, max: Option<u32>) -> Keys {
 fn create(request: &Request<'_>, input: &CreateAutoScalingGroupInput) -> Result<()> {
     let mut keys = size_keys(Some(input.min_size), Some(input.max_size));
     keys.override_with(tag_keys(input.tags.as_deref().unwrap_or_default()));
-    authorize(
-        request,
-        &request.action(),
-        &input.auto_scaling_group_name,
-        None,
-        keys,
-    )
+    authorize(request, &request.action(), &input.auto_scaling_group_name, None, keys)
 }

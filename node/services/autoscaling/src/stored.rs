@@ -118,10 +118,7 @@ pub(crate) async fn claim(
     let fence = |transaction: Transaction| async move {
         let mut index = index(&transaction).await?;
         let is_free = index.groups.values().all(|used| used != template);
-        ensure!(
-            is_free,
-            "The launch template {template} is in use by another group"
-        );
+        ensure!(is_free, "The launch template {template} is in use by another group");
         index.fence += 1;
         transaction.put("", &index).await
     };
@@ -135,21 +132,9 @@ pub(crate) async fn claim(
             holder.update(fence).await?;
         }
         let id = transaction.random_id();
-        transaction
-            .put(
-                template,
-                &Claim {
-                    account,
-                    region,
-                    id,
-                },
-            )
-            .await
+        transaction.put(template, &Claim { account, region, id }).await
     };
-    State::create(request, CLAIMS.0, CLAIMS.1)
-        .await?
-        .update(take)
-        .await
+    State::create(request, CLAIMS.0, CLAIMS.1).await?.update(take).await
 }
 
 async fn index(transaction: &Transaction) -> Result<Index> {

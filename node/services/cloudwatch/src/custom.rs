@@ -20,12 +20,7 @@ pub(crate) async fn put_metric_data(
 ) -> Result<Done, ApiError> {
     let (caller, service) = (&context.call.caller, context.service);
     // A node that has just started does not know the time yet.
-    let now = context
-        .backend
-        .env
-        .clock
-        .stamp()
-        .ok_or_else(error::service_unavailable)?;
+    let now = context.backend.env.clock.stamp().ok_or_else(error::service_unavailable)?;
     let (now_s, mut samples) = (now.0 / 1_000, Vec::new());
     for datum in input.data {
         tokio::task::consume_budget().await;
@@ -48,16 +43,8 @@ pub(crate) async fn put_metric_data(
             },
         });
     }
-    store::add(
-        context.backend,
-        service.limits,
-        context.invocation.clone(),
-        &samples,
-    )
-    .await?;
-    service
-        .metrics_put
-        .fetch_add(samples.len() as u64, Ordering::Relaxed);
+    store::add(context.backend, service.limits, context.invocation.clone(), &samples).await?;
+    service.metrics_put.fetch_add(samples.len() as u64, Ordering::Relaxed);
     Ok(Done {})
 }
 

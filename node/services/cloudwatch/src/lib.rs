@@ -33,10 +33,7 @@ pub struct CloudWatch {
 impl CloudWatch {
     /// Creates the service.
     pub fn new(limits: Limits) -> CloudWatch {
-        CloudWatch {
-            limits,
-            ..CloudWatch::default()
-        }
+        CloudWatch { limits, ..CloudWatch::default() }
     }
 
     /// Lets alarms run scaling policies.
@@ -66,12 +63,7 @@ node_core::declare_metrics! {
 
 impl Service for CloudWatch {
     fn data_operations(&self) -> &'static [&'static str] {
-        &[
-            "GetMetricData",
-            "GetMetricStatistics",
-            "ListMetrics",
-            "PutMetricData",
-        ]
+        &["GetMetricData", "GetMetricStatistics", "ListMetrics", "PutMetricData"]
     }
 
     fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
@@ -88,11 +80,7 @@ impl Service for CloudWatch {
 
     fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
         for (is_ok, outcome) in [(true, "ok"), (false, "failed")] {
-            page.counter(
-                &ALARM_EVALUATIONS,
-                [outcome.into()],
-                self.alarms.evaluations.get(is_ok),
-            );
+            page.counter(&ALARM_EVALUATIONS, [outcome.into()], self.alarms.evaluations.get(is_ok));
             page.counter(
                 &ALARM_NOTIFICATIONS,
                 [outcome.into()],
@@ -100,11 +88,7 @@ impl Service for CloudWatch {
             );
         }
         page.counter(&CLOUDWATCH_METRICS, [], self.metrics_put.load(Ordering::Relaxed));
-        page.counter(
-            &PUBLISH_FAILURES,
-            [],
-            self.publish_failures.load(Ordering::Relaxed),
-        );
+        page.counter(&PUBLISH_FAILURES, [], self.publish_failures.load(Ordering::Relaxed));
         for (class, series, bytes) in store::usage(backend) {
             page.gauge(&SERIES, [class.into()], series);
             page.gauge(&HISTORY_BYTES, [class.into()], bytes);

@@ -104,12 +104,7 @@ impl Publisher {
             });
             let (key, unit) = series(&resource, &Part::Whole, metric);
             let is_rising = matches!(reading, Some(Reading::Age(_)));
-            changes.push(Gauge {
-                key,
-                unit,
-                value,
-                is_rising,
-            });
+            changes.push(Gauge { key, unit, value, is_rising });
             consume_budget().await;
         }
         if is_empty && changes.is_empty() {
@@ -139,12 +134,7 @@ impl Publisher {
                     let [count, sum, min, max] =
                         [tally.count, tally.sum, tally.min, tally.max].map(|n| n as f64);
                     let summary = Summary::of_statistics(count, sum, min, max);
-                    samples.push(Sample {
-                        key,
-                        time_s,
-                        unit,
-                        summary,
-                    });
+                    samples.push(Sample { key, time_s, unit, summary });
                     consume_budget().await;
                 }
             }

@@ -58,22 +58,13 @@ fn item_keys() -> Keys {
         "dynamodb:ReturnValues",
         "dynamodb:EnclosingOperation",
     ];
-    names
-        .into_iter()
-        .fold(Keys::default(), |keys, name| keys.with(name, Keys::UNKNOWN))
+    names.into_iter().fold(Keys::default(), |keys, name| keys.with(name, Keys::UNKNOWN))
 }
 
 fn search(request: &Request<'_>, table: &TableRef, index: Option<&str>) -> Checked {
     let index = index.map(|index| format!("{}/index/{index}", table.arn().resource));
     let resource = index.as_deref().unwrap_or(table.arn().resource);
-    on_items(
-        request,
-        &request.action(),
-        Arn {
-            resource,
-            ..table.arn()
-        },
-    )
+    on_items(request, &request.action(), Arn { resource, ..table.arn() })
 }
 
 fn action_of(write: &Write) -> &'static str {
@@ -111,11 +102,8 @@ pub fn scannable_tables(request: &Request<'_>, region: &str, key_name: &str) -> 
         region: region.to_owned(),
         name: String::new(),
     };
-    let keys: Vec<_> = catalog.read(|c| {
-        c.resources(&first, None)
-            .filter_map(|one| one.key.clone())
-            .collect()
-    });
+    let keys: Vec<_> =
+        catalog.read(|c| c.resources(&first, None).filter_map(|one| one.key.clone()).collect());
     let tables = keys.into_iter().filter_map(|key| {
         let table = catalog.resource_here::<Table>(&key)?;
         let schema = &table.settings.as_ref()?.key_schema;

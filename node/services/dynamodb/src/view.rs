@@ -17,9 +17,7 @@ impl Resource for Table {
     const TYPE: ResourceType = ResourceType::Table;
 
     fn parse(record: &ResourceRecord) -> Table {
-        Table {
-            settings: TableSettings::of(&record.attributes),
-        }
+        Table { settings: TableSettings::of(&record.attributes) }
     }
 }
 

@@ -15,10 +15,7 @@ use crate::processing::blocking;
 /// AWS's limit of records in one request.
 pub(crate) const RECORDS_MAX: usize = 10_000;
 /// AWS's limits for a response.
-const ANSWER: AnswerLimits = AnswerLimits {
-    timeout: Duration::from_secs(180),
-    bytes_max: 1 << 20,
-};
+const ANSWER: AnswerLimits = AnswerLimits { timeout: Duration::from_secs(180), bytes_max: 1 << 20 };
 
 /// The client for all endpoints.
 #[derive(Clone)]

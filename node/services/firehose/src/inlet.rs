@@ -33,26 +33,15 @@ pub(crate) async fn accept(
         resource_type: ResourceType::DeliveryStream.into(),
         account: to.account.to_owned(),
         region: to.region.to_owned(),
-        name: to
-            .resource
-            .strip_prefix("deliverystream/")
-            .ok_or(TransferError::Missing)?
-            .to_owned(),
+        name: to.resource.strip_prefix("deliverystream/").ok_or(TransferError::Missing)?.to_owned(),
     };
     let view = backend.catalog.resource(&key, backend.limits.timeout).await;
-    let stream = view
-        .map_err(|_| TransferError::Unavailable)?
-        .and_then(Stream::new);
-    let stream = stream
-        .filter(|stream| stream.settings.source.is_none())
-        .ok_or(TransferError::Missing)?;
+    let stream = view.map_err(|_| TransferError::Unavailable)?.and_then(Stream::new);
+    let stream =
+        stream.filter(|stream| stream.settings.source.is_none()).ok_or(TransferError::Missing)?;
     let target = stream.view.target(to);
-    let allowed = backend.access.check(
-        transfer.sender,
-        "firehose:PutRecordBatch",
-        &target,
-        &Keys::default(),
-    );
+    let allowed =
+        backend.access.check(transfer.sender, "firehose:PutRecordBatch", &target, &Keys::default());
     allowed.map_err(|_| TransferError::Denied)?;
     let partition = stream
         .view
@@ -67,10 +56,7 @@ pub(crate) async fn accept(
         numbers: messages.iter().map(|message| message.number).collect(),
         entries: entries.map_err(|_| TransferError::Unavailable)?,
     };
-    backend
-        .internal()
-        .shard(partition.group, ShardOp::Import(import))
-        .await?;
+    backend.internal().shard(partition.group, ShardOp::Import(import)).await?;
     totals.count(&stream, |totals| totals.records_in += messages.len() as u64);
     let bytes = messages.iter().map(|message| message.body.len() as u64).sum();
     Meter(&backend.meters, &stream).put(messages.len() as u64, bytes);
@@ -84,17 +70,8 @@ pub(crate) async fn arrivals(
     records: Vec<Bytes>,
 ) -> Result<Entries, ApiError> {
     let mark = stream.mark(stream.has_processors());
-    let entry = |data| RecordEntry {
-        number: 0,
-        partition_key: mark.into(),
-        data,
-    };
-    seal(
-        sealer,
-        stream.encryption(),
-        records.into_iter().map(entry).collect(),
-    )
-    .await
+    let entry = |data| RecordEntry { number: 0, partition_key: mark.into(), data };
+    seal(sealer, stream.encryption(), records.into_iter().map(entry).collect()).await
 }
 
 /// Encrypts records if there is a key. As on AWS, producers need no permission to use it.
@@ -103,17 +80,11 @@ pub(crate) async fn seal(
     encryption: Option<Encryption>,
     mut records: Vec<RecordEntry>,
 ) -> Result<Entries, ApiError> {
-    let key = sealer
-        .key(encryption.as_ref(), None)
-        .await
-        .map_err(|error| KEY_ERRORS.of(&error))?;
+    let key = sealer.key(encryption.as_ref(), None).await.map_err(|error| KEY_ERRORS.of(&error))?;
     if let Some(key) = &key {
         for record in &mut records {
             record.data = key.seal(&record.data);
         }
     }
-    Ok(Entries {
-        records,
-        are_envelopes: key.is_some(),
-    })
+    Ok(Entries { records, are_envelopes: key.is_some() })
 }

@@ -13,10 +13,7 @@ use raft::types::GroupId;
 /// The entry for a record. Records of one `directory` go into the same object. The directory is a
 /// dynamic partition or an error type, so it is part of a key and has no control characters.
 pub(crate) fn entry(mark: char, directory: &str, record: Record) -> RecordEntry {
-    let mut label = format!(
-        "{mark}\0{}\0{directory}\0{}",
-        record.arrival_ms, record.subsequence
-    );
+    let mut label = format!("{mark}\0{}\0{directory}\0{}", record.arrival_ms, record.subsequence);
     if let Some(origin) = &record.kinesis {
         label.extend([
             "\0",
@@ -27,19 +24,13 @@ pub(crate) fn entry(mark: char, directory: &str, record: Record) -> RecordEntry 
             &origin.partition_key,
         ]);
     }
-    RecordEntry {
-        number: 0,
-        partition_key: label,
-        data: record.data,
-    }
+    RecordEntry { number: 0, partition_key: label, data: record.data }
 }
 
 /// When a record first arrived, in milliseconds since the Unix epoch.
 pub(crate) fn arrival_ms(stored: &shard::Record) -> u64 {
     let field = stored.partition_key.split('\0').nth(1);
-    field
-        .and_then(|text| text.parse().ok())
-        .unwrap_or(stored.arrived_ms)
+    field.and_then(|text| text.parse().ok()).unwrap_or(stored.arrived_ms)
 }
 
 /// A record's dynamic partition or error type. It may be empty.

@@ -85,12 +85,7 @@ impl Service for Firehose {
 
     fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
         let name = arn.resource.strip_prefix("deliverystream/")?;
-        Some(
-            backend
-                .catalog
-                .resource_at::<DeliveryStream>(arn, name)?
-                .target(arn),
-        )
+        Some(backend.catalog.resource_at::<DeliveryStream>(arn, name)?.target(arn))
     }
 
     fn accept<'a>(&'a self, backend: &'a Backend, transfer: Transfer<'a>) -> Accepting<'a> {

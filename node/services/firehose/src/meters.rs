@@ -8,10 +8,7 @@ use raft::machine::MachineKind;
 
 use crate::view::Stream;
 
-const FIREHOSE: Namespace = Namespace {
-    name: "AWS/Firehose",
-    dimension: "DeliveryStreamName",
-};
+const FIREHOSE: Namespace = Namespace { name: "AWS/Firehose", dimension: "DeliveryStreamName" };
 
 /// The metrics of one kind of destination.
 struct Destination {
@@ -55,10 +52,7 @@ impl Meter<'_> {
         self.add(&[
             (FIREHOSE.count("DataReadFromKinesisStream.Records"), records),
             (FIREHOSE.bytes("DataReadFromKinesisStream.Bytes"), bytes),
-            (
-                FIREHOSE.metric("KinesisMillisBehindLatest", "Milliseconds"),
-                behind_ms,
-            ),
+            (FIREHOSE.metric("KinesisMillisBehindLatest", "Milliseconds"), behind_ms),
         ]);
     }
 
@@ -78,11 +72,7 @@ impl Meter<'_> {
 
     /// Records the age of a stage's oldest record. Unprocessed records also wait for delivery.
     pub(crate) fn waiting(&self, stage: Stage, cursor: &Cursor, now_ms: u64) {
-        let stage = if stage == Stage::Processing {
-            Stage::Delivery
-        } else {
-            stage
-        };
+        let stage = if stage == Stage::Processing { Stage::Delivery } else { stage };
         if let Some(to) = self.destination(stage) {
             self.add(&[(to.freshness, now_ms.saturating_sub(cursor.oldest_ms) / 1_000)]);
         }
@@ -100,9 +90,7 @@ impl Meter<'_> {
 
     fn add(&self, values: &[(Metric, u64)]) {
         self.0.record(self.1.view.record.key.as_ref(), |events| {
-            values
-                .iter()
-                .for_each(|(metric, value)| events.add(*metric, *value));
+            values.iter().for_each(|(metric, value)| events.add(*metric, *value));
         });
     }
 }
@@ -114,9 +102,8 @@ pub(crate) async fn sample(backend: &Backend) {
         if group.kind() == MachineKind::Shard
             && group.leads_with_lease()
             && let Some(stream) = Stream::of_group(&backend.catalog, group.id())
-            && let Some((buffer, now)) = group
-                .replica()
-                .read(|m| Some((m.as_shard()?.buffer()?.clone(), group.time(m))))
+            && let Some((buffer, now)) =
+                group.replica().read(|m| Some((m.as_shard()?.buffer()?.clone(), group.time(m))))
         {
             for (stage, cursor) in buffer.pending() {
                 Meter(&backend.meters, &stream).waiting(stage, cursor, now.0);

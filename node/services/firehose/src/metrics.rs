@@ -60,16 +60,13 @@ impl Totals {
     /// Writes the numbers of existing streams to `page`, and drops the others.
     pub(crate) fn collect(&self, backend: &Backend, page: &mut Page) {
         let catalog = &backend.catalog;
-        self.0
-            .lock()
-            .retain(|key, _| catalog.read(|c| c.resource(key).is_some()));
+        self.0.lock().retain(|key, _| catalog.read(|c| c.resource(key).is_some()));
         let mut streams = self.0.lock().clone();
         for group in backend.groups.list() {
             if group.kind() == MachineKind::Shard
                 && group.leadership().leads
-                && let Some((buffer, now)) = group
-                    .replica()
-                    .read(|m| Some((m.as_shard()?.buffer()?.clone(), group.time(m))))
+                && let Some((buffer, now)) =
+                    group.replica().read(|m| Some((m.as_shard()?.buffer()?.clone(), group.time(m))))
                 && let Some(key) = catalog.read(|c| c.group(group.id())?.resource.clone())
             {
                 let totals = streams.entry(key).or_default();

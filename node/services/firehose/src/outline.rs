@@ -19,18 +19,13 @@ pub fn delivery_settings(backend: &Backend, key: &ResourceKey) -> Option<Arc<Set
 /// The error of a buffer that this node leads, if it is recent or its records still wait.
 pub fn delivery_error(backend: &Backend, key: &ResourceKey) -> Option<String> {
     let stream = backend.catalog.resource_here::<DeliveryStream>(key)?;
-    let open = stream
-        .partitions
-        .iter()
-        .filter_map(|one| backend.groups.get(one.group));
+    let open = stream.partitions.iter().filter_map(|one| backend.groups.get(one.group));
     open.filter(|group| group.leadership().leads).find_map(|group| {
         group.replica().read(|machine| {
             let buffer = machine.as_shard()?.buffer()?;
             let failure = buffer.failure.as_ref()?;
             let is_current = group.time(machine).0 < failure.at_ms + ERROR_SPAN_MS
-                || buffer
-                    .pending()
-                    .any(|(_, cursor)| cursor.oldest_ms <= failure.at_ms);
+                || buffer.pending().any(|(_, cursor)| cursor.oldest_ms <= failure.at_ms);
             is_current.then(|| failure.message.clone())
         })
     })

@@ -34,25 +34,15 @@ fn create(request: &Request<'_>, input: &CreateDeliveryStreamInput) -> Result<()
     let (name, tags) = (&input.delivery_stream_name, input.tags.as_deref());
     let keys = keys_of(tags.unwrap_or_default());
     check(request, &request.action(), name, &keys)?;
-    tags.map_or(Ok(()), |_| {
-        check(request, "firehose:TagDeliveryStream", name, &keys)
-    })
+    tags.map_or(Ok(()), |_| check(request, "firehose:TagDeliveryStream", name, &keys))
 }
 
 fn check(request: &Request<'_>, action: &str, name: &str, keys: &Keys) -> Result<(), ApiError> {
     let (caller, resource) = (&request.call.caller, format!("deliverystream/{name}"));
-    let arn = Arn::new(
-        "firehose",
-        caller.region.as_str(),
-        caller.account.as_str(),
-        &resource,
-    );
+    let arn = Arn::new("firehose", caller.region.as_str(), caller.account.as_str(), &resource);
     request.authorize_arn(action, arn, keys)
 }
 
 fn keys_of(tags: &[Tag]) -> Keys {
-    request_tags(
-        tags.iter()
-            .map(|tag| (&tag.key, tag.value.as_deref().unwrap_or_default())),
-    )
+    request_tags(tags.iter().map(|tag| (&tag.key, tag.value.as_deref().unwrap_or_default())))
 }

@@ -42,11 +42,7 @@ pub(crate) enum Processed {
     /// A record to deliver, with the label of its dynamic partition. The label may be empty.
     Ok { record: Record, partition: String },
     /// A line of an error object. `kind` is its `error-output-type`.
-    Failed {
-        kind: &'static str,
-        arrival_ms: u64,
-        line: Bytes,
-    },
+    Failed { kind: &'static str, arrival_ms: u64, line: Bytes },
 }
 
 impl Processor {
@@ -76,10 +72,7 @@ impl Processor {
         let mut batch = Batch {
             settings: settings.clone(),
             query: None,
-            attempts: Attempts {
-                made: 1,
-                ended_ms: now_ms,
-            },
+            attempts: Attempts { made: 1, ended_ms: now_ms },
             results: Vec::with_capacity(records.len()),
         };
         if let Some(expression) = processing.query.clone() {
@@ -185,11 +178,7 @@ impl Batch {
                     None => all.push(record),
                     Some(Ok(parts)) => {
                         for (data, subsequence) in parts.into_iter().zip(&mut numbers) {
-                            all.push(Record {
-                                data,
-                                subsequence,
-                                ..record.clone()
-                            });
+                            all.push(Record { data, subsequence, ..record.clone() });
                         }
                     }
                     Some(Err(failure)) => {
@@ -208,17 +197,10 @@ impl Batch {
     fn apply(mut self, records: &[Record], verdicts: Vec<Verdict>) -> Batch {
         for (record, verdict) in records.iter().zip(verdicts) {
             match verdict {
-                Verdict::Ok(data, keys) => self.accept(
-                    Record {
-                        data,
-                        ..record.clone()
-                    },
-                    &keys,
-                ),
+                Verdict::Ok(data, keys) => self.accept(Record { data, ..record.clone() }, &keys),
                 Verdict::Dropped => {}
                 Verdict::Failed(failure) => {
-                    self.results
-                        .push(self.failed("processing-failed", record, &failure))
+                    self.results.push(self.failed("processing-failed", record, &failure))
                 }
             }
         }
@@ -228,10 +210,8 @@ impl Batch {
     /// Finds a record's partition and appends the delimiter.
     fn accept(&mut self, mut record: Record, function_keys: &BTreeMap<String, String>) {
         let settings = &self.settings;
-        let keys = self
-            .query
-            .as_ref()
-            .map_or(Ok(BTreeMap::new()), |query| query.keys(&record.data));
+        let keys =
+            self.query.as_ref().map_or(Ok(BTreeMap::new()), |query| query.keys(&record.data));
         let partition = match settings.processing.partitioned {
             true => keys.and_then(|keys| settings.bucket.partition(&keys, function_keys)),
             false => Ok(String::new()),
@@ -257,17 +237,9 @@ impl Batch {
     fn failed(&self, kind: &'static str, record: &Record, failure: &Failure) -> Processed {
         let function = self.settings.processing.function.as_ref();
         let function = function.filter(|_| failure.code.starts_with("Lambda."));
-        let line = error_line(
-            record,
-            failure,
-            function.map(|function| &*function.arn),
-            self.attempts,
-        );
-        Processed::Failed {
-            kind,
-            arrival_ms: record.arrival_ms,
-            line,
-        }
+        let line =
+            error_line(record, failure, function.map(|function| &*function.arn), self.attempts);
+        Processed::Failed { kind, arrival_ms: record.arrival_ms, line }
     }
 }
 

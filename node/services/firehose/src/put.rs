@@ -44,12 +44,10 @@ pub(crate) async fn put_record_batch(
     }
     let count = records.len();
     let put = put(context, &input.delivery_stream_name, records).await?;
-    let responses = (put.first..)
-        .take(count)
-        .map(|index| PutRecordBatchResponseEntry {
-            record_id: Some(record_id(put.group, index)),
-            ..Default::default()
-        });
+    let responses = (put.first..).take(count).map(|index| PutRecordBatchResponseEntry {
+        record_id: Some(record_id(put.group, index)),
+        ..Default::default()
+    });
     Ok(PutRecordBatchOutput {
         failed_put_count: 0,
         encrypted: Some(put.is_encrypted),
@@ -75,16 +73,9 @@ async fn put(context: &Context<'_>, name: &str, records: Vec<Bytes>) -> Result<P
     }
     let (number, count) = (context.number(), records.len() as u64);
     let is_encrypted = stream.settings.key.is_some();
-    let at = |partition: &Partition, first| Put {
-        group: partition.group,
-        first,
-        is_encrypted,
-    };
+    let at = |partition: &Partition, first| Put { group: partition.group, first, is_encrypted };
     if context.may_be_retry() {
-        for earlier in stream
-            .view
-            .earlier_partitions(number, context.backend.env.clock.now())
-        {
+        for earlier in stream.view.earlier_partitions(number, context.backend.env.clock.now()) {
             if let Some(first) = append(context, name, earlier, Entries::default()).await? {
                 return Ok(at(earlier, first));
             }
@@ -95,18 +86,12 @@ async fn put(context: &Context<'_>, name: &str, records: Vec<Bytes>) -> Result<P
     let partition = stream.view.partition(number);
     let meter = Meter(&context.backend.meters, &stream);
     let first = append(context, name, partition, entries).await;
-    if first
-        .as_ref()
-        .is_err_and(|error| *error == context.call.framing.throttled())
-    {
+    if first.as_ref().is_err_and(|error| *error == context.call.framing.throttled()) {
         meter.throttled(count);
     }
     let first = first?.ok_or_else(service_unavailable)?;
     meter.put(count, bytes);
-    context
-        .service
-        .totals
-        .count(&stream, |totals| totals.records_in += count);
+    context.service.totals.count(&stream, |totals| totals.records_in += count);
     Ok(at(partition, first))
 }
 
@@ -114,8 +99,7 @@ async fn put(context: &Context<'_>, name: &str, records: Vec<Bytes>) -> Result<P
 pub(crate) async fn existing(context: &Context<'_>, name: &str) -> Result<Stream, ApiError> {
     let caller = &context.call.caller;
     let view = context.resource(&stored::key(caller, name)).await?;
-    view.and_then(Stream::new)
-        .ok_or_else(|| errors::not_found(caller, name))
+    view.and_then(Stream::new).ok_or_else(|| errors::not_found(caller, name))
 }
 
 /// Returns the index of the call's first record, or `None` if the partition will never take it.
@@ -125,17 +109,12 @@ async fn append(
     partition: &Partition,
     entries: Entries,
 ) -> Result<Option<u64>, ApiError> {
-    let command = ShardCommand {
-        invocation: context.invocation.clone(),
-        op: Some(ShardOp::Append(entries)),
-    };
+    let command =
+        ShardCommand { invocation: context.invocation.clone(), op: Some(ShardOp::Append(entries)) };
     let (bytes, waited) = (command.encode_to_vec().into(), &mut Duration::default());
     drop(command);
     let reply: Option<ShardReply> = context.partition_reply(partition, bytes, None, waited).await?;
-    match reply
-        .ok_or_else(|| errors::not_found(&context.call.caller, name))?
-        .answer
-    {
+    match reply.ok_or_else(|| errors::not_found(&context.call.caller, name))?.answer {
         Some(ShardAnswer::Placed(placed)) => {
             Ok((!placed.numbers.is_empty()).then_some(placed.first))
         }

@@ -40,9 +40,7 @@ pub(crate) async fn get_delivery_status(
         partitions: partitions.len() as u64,
         backlog_records: pending().map(|(_, cursor)| cursor.records).sum(),
         backlog_bytes: pending().map(|(_, cursor)| cursor.bytes).sum(),
-        next_flush: due
-            .min()
-            .and_then(|due_ms| Timestamp::from_millis(due_ms.max(now_ms))),
+        next_flush: due.min().and_then(|due_ms| Timestamp::from_millis(due_ms.max(now_ms))),
         last_error,
     })
 }

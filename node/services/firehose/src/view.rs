@@ -13,10 +13,7 @@ use crate::config::FirehoseConfig;
 use crate::stored;
 
 /// Processing without a function does not wait.
-const AT_ONCE: Buffering = Buffering {
-    bytes: 1 << 20,
-    interval_seconds: 0,
-};
+const AT_ONCE: Buffering = Buffering { bytes: 1 << 20, interval_seconds: 0 };
 
 /// A delivery stream's parsed attributes.
 pub(crate) struct DeliveryStream {
@@ -48,18 +45,14 @@ pub(crate) struct Stream {
 
 impl Stream {
     pub(crate) fn new(view: Arc<View<DeliveryStream>>) -> Option<Stream> {
-        Some(Stream {
-            settings: view.settings.clone()?,
-            view,
-        })
+        Some(Stream { settings: view.settings.clone()?, view })
     }
 
     /// The delivery stream that a group belongs to, if there is one.
     pub(crate) fn of_group(catalog: &CatalogView, group: GroupId) -> Option<Stream> {
         let key = catalog.read(|c| {
             let key = c.group(group)?.resource.as_ref();
-            key.filter(|key| key.resource_type() == DeliveryStream::TYPE)
-                .cloned()
+            key.filter(|key| key.resource_type() == DeliveryStream::TYPE).cloned()
         })?;
         Stream::new(catalog.resource_here(&key)?)
             .filter(|stream| stream.view.of_group(group).is_some())
@@ -67,11 +60,7 @@ impl Stream {
 
     /// The KMS key for new records.
     pub(crate) fn encryption(&self) -> Option<Encryption> {
-        Some(Encryption::new(
-            self.settings.key.as_ref()?,
-            self.settings.arn.clone(),
-            None,
-        ))
+        Some(Encryption::new(self.settings.key.as_ref()?, self.settings.arn.clone(), None))
     }
 
     pub(crate) fn has_processors(&self) -> bool {
@@ -80,11 +69,7 @@ impl Stream {
 
     /// The mark of a record that has just arrived.
     pub(crate) fn mark(&self, needs_processing: bool) -> char {
-        let first = if needs_processing {
-            Stage::Processing
-        } else {
-            Stage::Delivery
-        };
+        let first = if needs_processing { Stage::Processing } else { Stage::Delivery };
         let backup = self.settings.backup.as_ref().map(|_| Stage::Backup);
         Stage::mark(backup.into_iter().chain([first]))
     }
@@ -95,11 +80,7 @@ impl Stream {
             (Stage::Processing, None) => AT_ONCE,
             (Stage::Delivery, _) => self.settings.buffering,
             (Stage::Backup, _) => {
-                self.settings
-                    .backup
-                    .as_ref()
-                    .unwrap_or(&self.settings.bucket)
-                    .buffering
+                self.settings.backup.as_ref().unwrap_or(&self.settings.bucket).buffering
             }
             (Stage::Errors, _) => self.settings.bucket.buffering,
         }

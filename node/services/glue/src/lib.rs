@@ -41,12 +41,7 @@ pub fn columns(
         checked.map_err(|denied| api_glue::SERVICE.unauthorized(denied.to_string()))?;
     }
     let version = database.table(&table.table)?.version(table.version)?;
-    let columns = version["StorageDescriptor"]["Columns"]
-        .as_array()
-        .into_iter()
-        .flatten();
+    let columns = version["StorageDescriptor"]["Columns"].as_array().into_iter().flatten();
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
-    Ok(columns
-        .map(|column| (text(&column["Name"]), text(&column["Type"])))
-        .collect())
+    Ok(columns.map(|column| (text(&column["Name"]), text(&column["Type"]))).collect())
 }

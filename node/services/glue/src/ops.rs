@@ -34,13 +34,7 @@ api_glue::with_handlers!(node_core::handlers! { Glue serves api_glue; });
 async fn create_database(context: &Context<'_>, input: CreateDatabaseInput) -> Result<Done> {
     let given = &input.database_input;
     reject!(given, target_database: "TargetDatabase", federated_database: "FederatedDatabase");
-    if given
-        .create_table_default_permissions
-        .iter()
-        .flatten()
-        .next()
-        .is_some()
-    {
+    if given.create_table_default_permissions.iter().flatten().next().is_some() {
         return Err(invalid("CreateTableDefaultPermissions is not supported."));
     }
     let database = database(context, input.catalog_id, &given.name).await?;
@@ -56,9 +50,7 @@ async fn create_database(context: &Context<'_>, input: CreateDatabaseInput) -> R
 async fn get_database(context: &Context<'_>, input: GetDatabaseInput) -> Result<GetDatabaseOutput> {
     let database = database(context, input.catalog_id, &input.name).await?;
     let description = store::parse(&database.attribute(store::DESCRIPTION)?)?;
-    Ok(GetDatabaseOutput {
-        database: Some(description),
-    })
+    Ok(GetDatabaseOutput { database: Some(description) })
 }
 
 async fn delete_database(context: &Context<'_>, input: DeleteDatabaseInput) -> Result<Done> {
@@ -68,9 +60,7 @@ async fn delete_database(context: &Context<'_>, input: DeleteDatabaseInput) -> R
     context.catch_up().await?;
     for table in database.orphans() {
         let invocation = fresh_invocation(&context.backend.env);
-        context
-            .catalog_answer_to(invocation, CatalogOp::DeleteResource(table))
-            .await?;
+        context.catalog_answer_to(invocation, CatalogOp::DeleteResource(table)).await?;
     }
     deleted
 }
@@ -131,9 +121,7 @@ async fn get_table(context: &Context<'_>, input: GetTableInput) -> Result<GetTab
     reject!(input, transaction_id: "TransactionId", query_as_of_time: "QueryAsOfTime");
     reject!(input, audit_context: "AuditContext", attributes_to_get: "AttributesToGet");
     let database = database(context, input.catalog_id, &input.database_name).await?;
-    Ok(GetTableOutput {
-        table: Some(database.table(&input.name)?.version(None)?),
-    })
+    Ok(GetTableOutput { table: Some(database.table(&input.name)?.version(None)?) })
 }
 
 async fn get_table_version(
@@ -144,9 +132,7 @@ async fn get_table_version(
     let database = database(context, input.catalog_id, &input.database_name).await?;
     let table = database.table(&input.table_name)?;
     let number = number(input.version_id)?.unwrap_or(table.latest());
-    Ok(GetTableVersionOutput {
-        table_version: Some(table_version(&table, number)?),
-    })
+    Ok(GetTableVersionOutput { table_version: Some(table_version(&table, number)?) })
 }
 
 async fn get_table_versions(
@@ -156,9 +142,7 @@ async fn get_table_versions(
     reject!(input, audit_context: "AuditContext");
     let database = database(context, input.catalog_id, &input.database_name).await?;
     let table = database.table(&input.table_name)?;
-    let older = table
-        .versions
-        .range(..number(input.next_token)?.unwrap_or(u64::MAX));
+    let older = table.versions.range(..number(input.next_token)?.unwrap_or(u64::MAX));
     let size = input.max_results.unwrap_or(100) as usize;
     let (numbers, has_more) = page::take(older.rev().map(|(number, _)| *number), size);
     let versions = numbers.iter().map(|number| table_version(&table, *number));
@@ -222,13 +206,8 @@ async fn create(
 ) -> Result<Done> {
     let given = Attributes::from([(LAST_CALL.to_owned(), hex::encode(&context.invocation))]);
     complete.extend(given.clone());
-    let command = CreateResource {
-        key: Some(key),
-        given,
-        complete,
-        tags,
-        ..CreateResource::default()
-    };
+    let command =
+        CreateResource { key: Some(key), given, complete, tags, ..CreateResource::default() };
     let exists = || ApiError::new(&specs::ALREADY_EXISTS, format!("{what} already exists."));
     let invocation = context.invocation.clone();
     create_once_free(context, invocation, command, exists, service_unavailable).await?;

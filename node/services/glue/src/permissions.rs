@@ -21,21 +21,15 @@ node_core::permissions! { Glue, |context, input|
 }
 
 fn check(request: &Request<'_>, database: &str, table: Option<&str>) -> Result<(), ApiError> {
-    let (action, targets) = (
-        request.action(),
-        Database::of_caller(request, database).targets(table),
-    );
-    targets
-        .iter()
-        .try_for_each(|target| request.authorize(&action, target, &Keys::default()))
+    let (action, targets) =
+        (request.action(), Database::of_caller(request, database).targets(table));
+    targets.iter().try_for_each(|target| request.authorize(&action, target, &Keys::default()))
 }
 
 fn create_database(request: &Request<'_>, input: &CreateDatabaseInput) -> Result<(), ApiError> {
     let keys = request_tags(input.tags.iter().flatten());
     let targets = Database::of_caller(request, &input.database_input.name).targets(None);
-    targets
-        .iter()
-        .try_for_each(|target| request.authorize(&request.action(), target, &keys))?;
+    targets.iter().try_for_each(|target| request.authorize(&request.action(), target, &keys))?;
     match input.tags.iter().flatten().next() {
         Some(_) => request.authorize("glue:TagResource", &targets[0], &keys),
         None => Ok(()),

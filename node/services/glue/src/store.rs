@@ -43,9 +43,7 @@ impl<'a> Database<'a> {
     }
 
     pub(crate) fn attribute(&self, name: &str) -> Result<String, ApiError> {
-        let value = self
-            .catalog
-            .read(|c| c.resource(&self.key)?.attributes.get(name).cloned());
+        let value = self.catalog.read(|c| c.resource(&self.key)?.attributes.get(name).cloned());
         value.ok_or_else(|| not_found(&format!("Database {}", self.key.name)))
     }
 
@@ -63,36 +61,20 @@ impl<'a> Database<'a> {
 
     /// The resources on which a call needs its action: as on AWS, the subject and its ancestors.
     pub(crate) fn targets(&self, table: Option<&str>) -> Vec<Target> {
-        let ResourceKey {
-            account,
-            region,
-            name,
-            ..
-        } = &self.key;
+        let ResourceKey { account, region, name, .. } = &self.key;
         let arn = |resource: &str| Arn::new("glue", region, account, resource).to_string();
-        let tags = self
-            .catalog
-            .read(|c| c.resource(&self.key).map(|own| own.tags.clone()));
+        let tags = self.catalog.read(|c| c.resource(&self.key).map(|own| own.tags.clone()));
         let table = table.map(|table| arn(&format!("table/{name}/{}", table.to_lowercase())));
         let own = Target::new(arn(&format!("database/{name}")), "", &tags.unwrap_or_default());
-        table
-            .map(Target::named)
-            .into_iter()
-            .chain([own, Target::named(arn("catalog"))])
-            .collect()
+        table.map(Target::named).into_iter().chain([own, Target::named(arn("catalog"))]).collect()
     }
 
     /// The tables of all deleted databases in this account and region. The quota bounds the scan.
     pub(crate) fn orphans(&self) -> Vec<ResourceKey> {
-        let databases = ResourceKey {
-            name: String::new(),
-            ..self.key.clone()
-        };
+        let databases = ResourceKey { name: String::new(), ..self.key.clone() };
         let tables = databases.with_type(ResourceType::GlueTable);
         self.catalog.read(|c| {
-            let ids = c
-                .resources(&databases, None)
-                .filter_map(|own| own.attributes.get(ID));
+            let ids = c.resources(&databases, None).filter_map(|own| own.attributes.get(ID));
             let ids = BTreeSet::from_iter(ids.map(String::as_str));
             let keys = c.resources(&tables, None).filter_map(|table| table.key.as_ref());
             keys.filter(|key| key.name.split_once('/').is_some_and(|(id, _)| !ids.contains(id)))
@@ -113,9 +95,7 @@ impl Resource for Table {
     fn parse(record: &ResourceRecord) -> Table {
         let all = record.attributes.iter();
         let versions = all.filter_map(|(name, json)| Some((name.parse().ok()?, json.clone())));
-        Table {
-            versions: versions.collect(),
-        }
+        Table { versions: versions.collect() }
     }
 }
 

@@ -23,17 +23,12 @@ pub(crate) fn owner<'a>(
     match (name, &request.requester.identity.principal) {
         (Some(name), _) | (None, Principal::User { name, .. }) => directory.get(Kind::User, name),
         (None, Principal::Root { .. }) => Ok(directory.account_record(directory.account)),
-        _ => Err(validation(
-            "Must specify userName when calling with non-User credentials",
-        )),
+        _ => Err(validation("Must specify userName when calling with non-User credentials")),
     }
 }
 
 pub(crate) fn of<'a>(directory: &Directory<'a>, owner: &Entity<'_>) -> Vec<Entity<'a>> {
-    owner
-        .keys(KEYS)
-        .filter_map(|id| directory.find(Kind::AccessKey, id))
-        .collect()
+    owner.keys(KEYS).filter_map(|id| directory.find(Kind::AccessKey, id)).collect()
 }
 
 /// Gives an owner a new key, stores both, and reports the key.
@@ -77,9 +72,7 @@ pub(crate) fn delete(change: &Change<'_>, user: &Option<String>, id: &str) -> Re
 }
 
 fn owned<'a>(directory: &Directory<'a>, owner: &Entity<'_>, id: &str) -> Result<Entity<'a>> {
-    let key = owner
-        .entry(KEYS, id)
-        .and_then(|_| directory.find(Kind::AccessKey, id));
+    let key = owner.entry(KEYS, id).and_then(|_| directory.find(Kind::AccessKey, id));
     key.ok_or_else(|| no_such_entity(format!("The Access Key with id {id} cannot be found.")))
 }
 

@@ -23,11 +23,7 @@ pub(crate) fn create(change: &Change<'_>, input: &CreateAccountInput) -> Result 
     if account.get(ID).is_some() || id == CLUSTER_ACCOUNT {
         return Err(already_exists(format!("Account {id} already exists.")));
     }
-    if let Some(alias) = input
-        .account_alias
-        .as_deref()
-        .filter(|new| *new != account.text(ALIAS))
-    {
+    if let Some(alias) = input.account_alias.as_deref().filter(|new| *new != account.text(ALIAS)) {
         set_alias(change, &mut account, alias)?;
     }
     replace_root_keys(change, account)
@@ -59,9 +55,7 @@ pub(crate) fn create_alias(change: &Change<'_>, alias: &str) -> Result {
 
 fn set_alias(change: &Change<'_>, account: &mut Entity<'_>, alias: &str) -> Result {
     if change.all(Kind::Account).any(|other| other.text(ALIAS) == alias) {
-        return Err(already_exists(format!(
-            "The account alias {alias} already exists."
-        )));
+        return Err(already_exists(format!("The account alias {alias} already exists.")));
     }
     account.set(ALIAS, alias);
     Ok(())
@@ -70,9 +64,7 @@ fn set_alias(change: &Change<'_>, account: &mut Entity<'_>, alias: &str) -> Resu
 pub(crate) fn delete_alias(change: &Change<'_>, alias: &str) -> Result {
     let mut account = change.account_record(change.account);
     if account.text(ALIAS) != alias {
-        return Err(no_such_entity(format!(
-            "The account alias {alias} cannot be found."
-        )));
+        return Err(no_such_entity(format!("The account alias {alias} cannot be found.")));
     }
     account.set(ALIAS, "");
     change.put(account);
@@ -80,12 +72,8 @@ pub(crate) fn delete_alias(change: &Change<'_>, alias: &str) -> Result {
 }
 
 pub(crate) fn all<'a>(directory: &Directory<'a>) -> Vec<Entity<'a>> {
-    let others = directory
-        .all(Kind::Account)
-        .filter(|account| account.name() != CLUSTER_ACCOUNT);
-    others
-        .chain([directory.account_record(CLUSTER_ACCOUNT)])
-        .collect()
+    let others = directory.all(Kind::Account).filter(|account| account.name() != CLUSTER_ACCOUNT);
+    others.chain([directory.account_record(CLUSTER_ACCOUNT)]).collect()
 }
 
 pub(crate) fn listed(account: &Entity<'_>) -> ClusterAccount {

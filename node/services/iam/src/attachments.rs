@@ -63,9 +63,7 @@ pub(crate) fn delete_inline(change: &Change<'_>, kind: Kind, name: &str, policy:
 /// The name of an inline policy, in the case in which it was created.
 fn stored_name(entity: &Entity<'_>, kind: Kind, policy: &str) -> Result<String> {
     let found = entity.keys(INLINE).find(|name| name.eq_ignore_ascii_case(policy));
-    found
-        .map(str::to_owned)
-        .ok_or_else(|| not_found(&format!("{} policy", kind.noun()), policy))
+    found.map(str::to_owned).ok_or_else(|| not_found(&format!("{} policy", kind.noun()), policy))
 }
 
 pub(crate) fn attach(change: &Change<'_>, kind: Kind, name: &str, arn: &str) -> Result {
@@ -88,9 +86,7 @@ pub(crate) fn attached<'a>(
     path_prefix: &Option<String>,
 ) -> Result<Vec<Entity<'a>>> {
     let entity = directory.get(kind, name)?;
-    let policies = entity
-        .keys(ATTACHED)
-        .filter_map(|arn| directory.by_arn(Kind::Policy, arn));
+    let policies = entity.keys(ATTACHED).filter_map(|arn| directory.by_arn(Kind::Policy, arn));
     Ok(policies.filter(|policy| policy.is_under(path_prefix)).collect())
 }
 

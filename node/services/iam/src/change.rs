@@ -47,11 +47,7 @@ pub(crate) fn commit<'a>(
         let backend = request.backend;
         let (until, mut pause) = (Instant::now() + backend.limits.timeout, Duration::ZERO);
         // A new cluster agrees on its feature level shortly after it is ready.
-        if !backend
-            .catalog
-            .comes_true(until, |c| c.may_have(ResourceType::User))
-            .await
-        {
+        if !backend.catalog.comes_true(until, |c| c.may_have(ResourceType::User)).await {
             let message = "IAM needs feature level 10. Finish the upgrade of the cluster.";
             return Err(ApiError::new(&error::SERVICE_UNAVAILABLE, message));
         }

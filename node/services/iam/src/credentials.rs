@@ -51,12 +51,7 @@ pub async fn issue(request: &Request<'_>, session: Session) -> Result<Issued> {
     let mut root_id = catalog.read(|catalog| Directory::new(catalog, &session.account).root_id());
     if session.subject == Subject::Root && session.account == CLUSTER_ACCOUNT {
         let configured = request.backend.access.root_fingerprints();
-        let used = request
-            .call
-            .caller
-            .access_key
-            .as_ref()
-            .and_then(|id| configured.get(id));
+        let used = request.call.caller.access_key.as_ref().and_then(|id| configured.get(id));
         root_id = used.map(|key| STANDARD.encode(key)).unwrap_or_default();
     }
     let key = match token_key(request.backend) {
@@ -88,9 +83,7 @@ pub fn signing_key(backend: &Backend, purpose: &str) -> Option<hmac::Key> {
 
 pub(crate) fn token_key(backend: &Backend) -> Option<Entity<'static>> {
     backend.catalog.read(|catalog| {
-        Directory::new(catalog, "")
-            .find(Kind::TokenKey, TOKEN_KEY)
-            .map(Entity::into_owned)
+        Directory::new(catalog, "").find(Kind::TokenKey, TOKEN_KEY).map(Entity::into_owned)
     })
 }
 
@@ -102,11 +95,7 @@ pub(crate) fn seal(
 ) -> Result<Issued> {
     let random = backend.env.random.next_u64();
     let access_key_id = ids::access_key_id(ids::TEMPORARY, &session.account, random);
-    let contents = Contents {
-        secret: new_secret()?,
-        root_id,
-        session,
-    };
+    let contents = Contents { secret: new_secret()?, root_id, session };
     let key = key.get(SECRET).ok_or_else(internal_failure)?;
     let token = contents.seal(key.as_bytes(), &access_key_id, secure_random()?);
     Ok(Issued {
@@ -135,9 +124,7 @@ pub(crate) fn new_secret() -> Result<String> {
 /// No decision and no length depends on these bytes, so simulations still repeat.
 fn secure_random<const BYTES: usize>() -> Result<[u8; BYTES]> {
     let mut bytes = [0; BYTES];
-    SystemRandom::new()
-        .fill(&mut bytes)
-        .map_err(|_| internal_failure())?;
+    SystemRandom::new().fill(&mut bytes).map_err(|_| internal_failure())?;
     Ok(bytes)
 }
 
@@ -219,10 +206,9 @@ pub(crate) fn of_session(
 fn is_current_root(access: &Access, directory: &Directory<'_>, root_id: &str) -> bool {
     match (directory.account, root_id) {
         (CLUSTER_ACCOUNT, "") => access.mode() != Mode::Enforce,
-        (CLUSTER_ACCOUNT, _) => access
-            .root_fingerprints()
-            .values()
-            .any(|key| STANDARD.encode(key) == root_id),
+        (CLUSTER_ACCOUNT, _) => {
+            access.root_fingerprints().values().any(|key| STANDARD.encode(key) == root_id)
+        }
         _ => directory.root_id() == root_id,
     }
 }
@@ -241,12 +227,7 @@ impl Directory<'_> {
                 role_id: id,
                 session_name: session_name.to_owned(),
             },
-            false => Principal::User {
-                account,
-                arn,
-                id,
-                name,
-            },
+            false => Principal::User { account, arn, id, name },
         });
         for holder in [entity].into_iter().chain(&self.groups_of(entity)) {
             // Simulations show these names, such as `user_ann_rights`.
@@ -265,10 +246,7 @@ impl Directory<'_> {
     /// The default version of one of the account's managed policies, or of one of AWS's.
     fn managed_policy(&self, arn: &str) -> Option<Arc<Policy>> {
         let policy = self.by_arn(Kind::Policy, arn)?;
-        Some(compile(
-            arn,
-            policy.entry(VERSIONS, policy.text(DEFAULT_VERSION))?,
-        ))
+        Some(compile(arn, policy.entry(VERSIONS, policy.text(DEFAULT_VERSION))?))
     }
 
     fn required(&self, arn: &str) -> Arc<Policy> {

@@ -52,20 +52,13 @@ pub(crate) fn catch_up<'a>(request: &'a Request<'a>) -> BoxFuture<'a, Result> {
 /// Reads the entities of the caller's account.
 pub(crate) fn read<T>(context: &Context<'_>, look: impl Fn(&Directory<'_>) -> T) -> T {
     let account = context.call.caller.account.as_str();
-    context
-        .backend
-        .catalog
-        .read(|catalog| look(&Directory::new(catalog, account)))
+    context.backend.catalog.read(|catalog| look(&Directory::new(catalog, account)))
 }
 
 impl<'a> Directory<'a> {
     /// The entities of `account`.
     pub fn new(catalog: &'a Catalog, account: &'a str) -> Directory<'a> {
-        Directory {
-            catalog,
-            account,
-            transaction: RefCell::default(),
-        }
+        Directory { catalog, account, transaction: RefCell::default() }
     }
 
     /// The entity of a name. Case is ignored, except for providers and access keys.
@@ -97,26 +90,20 @@ impl<'a> Directory<'a> {
             Kind::Policy => format!("Policy {reference} does not exist or is not attachable."),
             Kind::Provider => format!("OpenIDConnect Provider not found for arn {reference}"),
             _ => {
-                return self
-                    .find(kind, reference)
-                    .ok_or_else(|| not_found(kind.noun(), reference));
+                return self.find(kind, reference).ok_or_else(|| not_found(kind.noun(), reference));
             }
         };
         if Arn::parse(reference).and_then(|arn| Kind::of_resource(arn.resource)) != Some(kind) {
             return Err(invalid_input(format!("ARN {reference} is not valid.")));
         }
-        self.by_arn(kind, reference)
-            .ok_or_else(|| no_such_entity(missing))
+        self.by_arn(kind, reference).ok_or_else(|| no_such_entity(missing))
     }
 
     /// All entities of a kind. A change that uses this conflicts with any write to one of them.
     pub(crate) fn all(&self, kind: Kind) -> std::vec::IntoIter<Entity<'a>> {
         let first = kind.key(self.account, "");
         let records = self.catalog.all_from(first.clone()).take_while(|record| {
-            record
-                .key
-                .as_ref()
-                .is_some_and(|key| key.account == first.account)
+            record.key.as_ref().is_some_and(|key| key.account == first.account)
         });
         let all = Vec::from_iter(records.map(|record| Entity(Cow::Borrowed(record))));
         self.transaction.borrow_mut().ranges.push(RangeRead {
@@ -144,8 +131,6 @@ impl<'a> Directory<'a> {
 
     pub(crate) fn groups_of(&self, user: &Entity<'_>) -> Vec<Entity<'a>> {
         let ids = Vec::from_iter(user.keys(GROUPS));
-        self.all(Kind::Group)
-            .filter(|group| ids.contains(&group.id()))
-            .collect()
+        self.all(Kind::Group).filter(|group| ids.contains(&group.id())).collect()
     }
 }

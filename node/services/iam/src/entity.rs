@@ -148,11 +148,7 @@ impl Kind {
 
     /// The partition is fixed. Otherwise a caller could evade a Deny by signing for another region.
     pub(crate) fn arn(self, account: &str, path: Option<&str>, name: &str) -> String {
-        format!(
-            "arn:aws:iam::{account}:{}{}{name}",
-            self.noun(),
-            path.unwrap_or("/")
-        )
+        format!("arn:aws:iam::{account}:{}{}{name}", self.noun(), path.unwrap_or("/"))
     }
 }
 
@@ -212,10 +208,7 @@ impl Entity<'_> {
     }
 
     pub(crate) fn created_at(created_ms: u64) -> Entity<'static> {
-        Entity(Cow::Owned(ResourceRecord {
-            created_ms,
-            ..ResourceRecord::default()
-        }))
+        Entity(Cow::Owned(ResourceRecord { created_ms, ..ResourceRecord::default() }))
     }
 
     /// Sets the path and the name, and with them the key and the ARN.
@@ -227,10 +220,7 @@ impl Entity<'_> {
     }
 
     pub(crate) fn is(&self, kind: Kind) -> bool {
-        self.0
-            .key
-            .as_ref()
-            .is_some_and(|key| key.resource_type() == kind.row().0)
+        self.0.key.as_ref().is_some_and(|key| key.resource_type() == kind.row().0)
     }
 
     pub(crate) fn path(&self) -> &str {
@@ -238,9 +228,7 @@ impl Entity<'_> {
     }
 
     pub(crate) fn is_under(&self, path_prefix: &Option<String>) -> bool {
-        path_prefix
-            .as_ref()
-            .is_none_or(|prefix| self.path().starts_with(prefix))
+        path_prefix.as_ref().is_none_or(|prefix| self.path().starts_with(prefix))
     }
 
     pub(crate) fn created(&self) -> Timestamp {
@@ -280,10 +268,7 @@ impl Entity<'_> {
     }
 
     pub(crate) fn insert(&mut self, map: Map, key: &str, value: &str) {
-        self.0
-            .to_mut()
-            .attributes
-            .insert([map.0, key].concat(), value.to_owned());
+        self.0.to_mut().attributes.insert([map.0, key].concat(), value.to_owned());
     }
 
     /// Adds a key without a value, within a quota.

@@ -57,10 +57,7 @@ pub(crate) fn create_role(change: &Change<'_>, input: &CreateRoleInput) -> Resul
 
 pub(crate) fn update_role(change: &Change<'_>, input: &UpdateRoleInput) -> Result {
     reject_option("MaxSigninSessionDuration", &input.max_signin_session_duration)?;
-    reject_option(
-        "ResetMaxSigninSessionDuration",
-        &input.reset_max_signin_session_duration,
-    )?;
+    reject_option("ResetMaxSigninSessionDuration", &input.reset_max_signin_session_duration)?;
     change.update(Kind::Role, &input.role_name, |role| {
         configure_role(role, &input.description, input.max_session_duration);
         Ok(())
@@ -109,12 +106,7 @@ pub(crate) fn rename(
 ) -> Result {
     let old = change.get(kind, name)?;
     let (mut new, new_name) = (old.clone(), new_name.as_deref().unwrap_or(old.name()));
-    new.place(
-        kind,
-        change.account,
-        new_path.as_deref().or(Some(old.path())),
-        new_name,
-    );
+    new.place(kind, change.account, new_path.as_deref().or(Some(old.path())), new_name);
     if new.arn() == old.arn() {
         return Ok(());
     }
@@ -139,18 +131,13 @@ pub(crate) fn delete(change: &Change<'_>, kind: Kind, name: &str) -> Result {
     let has_profiles = kind == Kind::Role && !profiles_of(change, &entity).is_empty();
     let obstacles = [
         (has(GROUPS) || has_members, "remove users from group"),
-        (
-            entity.get(ROLE).is_some() || has_profiles,
-            "remove roles from instance profile",
-        ),
+        (entity.get(ROLE).is_some() || has_profiles, "remove roles from instance profile"),
         (has(KEYS), "delete access keys"),
         (has(ATTACHED), "detach all policies"),
         (has(INLINE), "delete policies"),
     ];
     if let Some((_, step)) = obstacles.iter().find(|(exists, _)| *exists) {
-        return Err(delete_conflict(format!(
-            "Cannot delete entity, must {step} first."
-        )));
+        return Err(delete_conflict(format!("Cannot delete entity, must {step} first.")));
     }
     change.delete(&entity);
     change.report(&entity);
@@ -159,9 +146,7 @@ pub(crate) fn delete(change: &Change<'_>, kind: Kind, name: &str) -> Result {
 
 pub(crate) fn join_group(change: &Change<'_>, group: &str, user: &str) -> Result {
     let group = change.get(Kind::Group, group)?;
-    change.update(Kind::User, user, |user| {
-        user.add(GROUPS, group.id(), GROUPS_PER_USER)
-    })
+    change.update(Kind::User, user, |user| user.add(GROUPS, group.id(), GROUPS_PER_USER))
 }
 
 pub(crate) fn leave_group(change: &Change<'_>, group: &str, user: &str) -> Result {
@@ -174,9 +159,7 @@ pub(crate) fn leave_group(change: &Change<'_>, group: &str, user: &str) -> Resul
 
 pub(crate) fn members<'a>(directory: &Directory<'a>, group: &Entity<'_>) -> Vec<Entity<'a>> {
     let users = directory.all(Kind::User);
-    users
-        .filter(|user| user.entry(GROUPS, group.id()).is_some())
-        .collect()
+    users.filter(|user| user.entry(GROUPS, group.id()).is_some()).collect()
 }
 
 pub(crate) fn add_role(change: &Change<'_>, profile: &str, role: &str) -> Result {
@@ -204,7 +187,5 @@ pub(crate) fn role_of<'a>(directory: &Directory<'a>, profile: &Entity<'_>) -> Op
 
 pub(crate) fn profiles_of<'a>(directory: &Directory<'a>, role: &Entity<'_>) -> Vec<Entity<'a>> {
     let profiles = directory.all(Kind::Profile);
-    profiles
-        .filter(|profile| profile.text(ROLE) == role.name())
-        .collect()
+    profiles.filter(|profile| profile.text(ROLE) == role.name()).collect()
 }

@@ -152,17 +152,12 @@ fn new<'a>(
     path: &Option<String>,
     name: &str,
 ) -> Question<'a> {
-    Question::about(
-        context,
-        kind.arn(context.call.caller.account.as_str(), path.as_deref(), name),
-    )
+    Question::about(context, kind.arn(context.call.caller.account.as_str(), path.as_deref(), name))
 }
 
 /// A question about a stored entity. Its own ARN counts, however the request spells its name.
 fn on<'a>(context: &'a Context<'a>, kind: Kind, reference: &str) -> Question<'a> {
-    let found = read(context, |directory| {
-        directory.get(kind, reference).map(Entity::into_owned)
-    });
+    let found = read(context, |directory| directory.get(kind, reference).map(Entity::into_owned));
     let Ok(entity) = found else {
         return match kind {
             Policy | Provider => Question::about(context, reference.to_owned()),
@@ -187,12 +182,7 @@ fn on_user_or_caller<'a>(context: &'a Context<'a>, name: &Option<String>) -> Que
 
 impl<'a> Question<'a> {
     fn about(context: &'a Context<'a>, arn: String) -> Self {
-        Question {
-            context,
-            target: Target::named(arn),
-            keys: Keys::default(),
-            entity: None,
-        }
+        Question { context, target: Target::named(arn), keys: Keys::default(), entity: None }
     }
 
     fn policy(mut self, arn: &str) -> Self {
@@ -208,11 +198,7 @@ impl<'a> Question<'a> {
     }
 
     fn own_boundary(self) -> Self {
-        let arn = self
-            .entity
-            .as_ref()
-            .and_then(|entity| entity.get(BOUNDARY))
-            .map(str::to_owned);
+        let arn = self.entity.as_ref().and_then(|entity| entity.get(BOUNDARY)).map(str::to_owned);
         self.boundary(arn.as_deref())
     }
 
@@ -226,10 +212,7 @@ impl<'a> Question<'a> {
     /// A key in another case changes the stored tag, so policies see both spellings.
     fn tag_keys(mut self, keys: &[String]) -> Self {
         for key in keys {
-            let stored = self
-                .entity
-                .as_ref()
-                .and_then(|entity| tags::stored_key(entity, key));
+            let stored = self.entity.as_ref().and_then(|entity| tags::stored_key(entity, key));
             for spelling in stored.iter().filter(|stored| *stored != key).chain([key]) {
                 self.keys.add("aws:TagKeys", spelling);
             }

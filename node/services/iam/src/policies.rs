@@ -113,17 +113,12 @@ pub(crate) fn delete_version(change: &Change<'_>, arn: &str, id: &str) -> Result
 fn document<'a>(policy: &'a Entity<'_>, id: &str) -> Result<&'a str> {
     policy.entry(VERSIONS, id).ok_or_else(|| {
         let arn = policy.arn();
-        no_such_entity(format!(
-            "Policy {arn} version {id} does not exist or is not attachable."
-        ))
+        no_such_entity(format!("Policy {arn} version {id} does not exist or is not attachable."))
     })
 }
 
 pub(crate) fn get_version(policy: &Entity<'_>, id: &str) -> Result<PolicyVersion> {
-    Ok(PolicyVersion {
-        document: Some(url_encoded(document(policy, id)?)),
-        ..version(policy, id)
-    })
+    Ok(PolicyVersion { document: Some(url_encoded(document(policy, id)?)), ..version(policy, id) })
 }
 
 pub(crate) fn versions(policy: &Entity<'_>) -> Vec<PolicyVersion> {
@@ -169,9 +164,7 @@ impl Usage {
 
     /// Whether a policy is used in this way, or in any way.
     fn includes(&self, arn: &str, how: Option<PolicyUsageType>) -> bool {
-        self.0
-            .get(arn)
-            .is_some_and(|counts| how.is_none_or(|how| counts.contains_key(&how)))
+        self.0.get(arn).is_some_and(|counts| how.is_none_or(|how| counts.contains_key(&how)))
     }
 
     /// The policies that pass the filters of `ListPolicies`.
@@ -224,14 +217,8 @@ impl Usage {
 
 /// The managed policies that an entity uses.
 fn uses<'a>(holder: &'a Entity<'_>) -> impl Iterator<Item = (&'a str, PolicyUsageType)> {
-    let attached = holder
-        .keys(ATTACHED)
-        .map(|arn| (arn, PolicyUsageType::PermissionsPolicy));
-    attached.chain(
-        holder
-            .get(BOUNDARY)
-            .map(|arn| (arn, PolicyUsageType::PermissionsBoundary)),
-    )
+    let attached = holder.keys(ATTACHED).map(|arn| (arn, PolicyUsageType::PermissionsPolicy));
+    attached.chain(holder.get(BOUNDARY).map(|arn| (arn, PolicyUsageType::PermissionsBoundary)))
 }
 
 pub(crate) fn list_entities(
@@ -253,10 +240,7 @@ pub(crate) fn list_entities(
         let holders = page.iter().filter(move |holder| holder.is(kind));
         holders.map(|holder| (Some(holder.name().to_owned()), Some(holder.id().to_owned())))
     };
-    let groups = of(Kind::Group).map(|(group_name, group_id)| PolicyGroup {
-        group_name,
-        group_id,
-    });
+    let groups = of(Kind::Group).map(|(group_name, group_id)| PolicyGroup { group_name, group_id });
     let users = of(Kind::User).map(|(user_name, user_id)| PolicyUser { user_name, user_id });
     let roles = of(Kind::Role).map(|(role_name, role_id)| PolicyRole { role_name, role_id });
     Ok(ListEntitiesForPolicyOutput {

@@ -17,8 +17,7 @@ const THUMBPRINTS_MAX: usize = 5;
 pub(crate) fn name_of(url: &str) -> Option<&str> {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "-._~:/%[]".contains(c);
     let has_host = |name: &str| name.starts_with(|c: char| c.is_ascii_alphanumeric() || c == '[');
-    url.strip_prefix("https://")
-        .filter(|name| has_host(name) && name.chars().all(is_plain))
+    url.strip_prefix("https://").filter(|name| has_host(name) && name.chars().all(is_plain))
 }
 
 pub(crate) fn create(change: &Change<'_>, input: &CreateOpenIdConnectProviderInput) -> Result {
@@ -30,10 +29,7 @@ pub(crate) fn create(change: &Change<'_>, input: &CreateOpenIdConnectProviderInp
     for client_id in input.client_id_list.iter().flatten() {
         provider.add(CLIENT_IDS, client_id, CLIENT_IDS_PER_PROVIDER)?;
     }
-    set_thumbprints(
-        &mut provider,
-        input.thumbprint_list.as_deref().unwrap_or_default(),
-    )?;
+    set_thumbprints(&mut provider, input.thumbprint_list.as_deref().unwrap_or_default())?;
     tags::add(&mut provider, input.tags.as_deref())?;
     change.put_and_report(provider);
     Ok(())
@@ -76,8 +72,5 @@ pub(crate) fn described(provider: &Entity<'_>) -> GetOpenIdConnectProviderOutput
 }
 
 pub(crate) fn listed(provider: Entity<'_>) -> OpenIdConnectProviderListEntry {
-    OpenIdConnectProviderListEntry {
-        arn: Some(provider.arn().into()),
-        ..Default::default()
-    }
+    OpenIdConnectProviderListEntry { arn: Some(provider.arn().into()), ..Default::default() }
 }

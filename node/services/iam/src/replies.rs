@@ -46,20 +46,14 @@ pub(crate) fn page<T: Listed>(
     size: Option<u32>,
     mut items: Vec<T>,
 ) -> Result<(Vec<T>, Option<String>)> {
-    let list = List::of(&[
-        context.call.caller.account.as_str(),
-        context.call.operation.0.name,
-    ]);
+    let list = List::of(&[context.call.caller.account.as_str(), context.call.operation.0.name]);
     if let Some(marker) = marker {
         let after = list.open(marker).map_err(|_| validation("Invalid Marker."))?;
         items.retain(|item| item.position() > after);
     }
     items.sort_by_cached_key(T::position);
     let (items, has_more) = page::take(items.into_iter(), size.unwrap_or(PAGE_ITEMS) as usize);
-    let marker = items
-        .last()
-        .filter(|_| has_more)
-        .map(|last| list.token(&last.position()));
+    let marker = items.last().filter(|_| has_more).map(|last| list.token(&last.position()));
     Ok((items, marker))
 }
 
@@ -76,11 +70,7 @@ pub(crate) fn listed_user(user: &Entity<'_>) -> User {
 }
 
 pub(crate) fn user(user: &Entity<'_>) -> User {
-    User {
-        permissions_boundary: boundary(user),
-        tags: tags(user),
-        ..listed_user(user)
-    }
+    User { permissions_boundary: boundary(user), tags: tags(user), ..listed_user(user) }
 }
 
 pub(crate) fn group(group: &Entity<'_>) -> Group {
@@ -109,11 +99,7 @@ pub(crate) fn listed_role(role: &Entity<'_>) -> Role {
 }
 
 pub(crate) fn role(role: &Entity<'_>) -> Role {
-    Role {
-        permissions_boundary: boundary(role),
-        tags: tags(role),
-        ..listed_role(role)
-    }
+    Role { permissions_boundary: boundary(role), tags: tags(role), ..listed_role(role) }
 }
 
 /// An instance profile as lists show it: without its tags.
@@ -130,19 +116,12 @@ pub(crate) fn listed_profile(profile: &Entity<'_>, role: Option<Entity<'_>>) -> 
 }
 
 pub(crate) fn profile(profile: &Entity<'_>, role: Option<Entity<'_>>) -> InstanceProfile {
-    InstanceProfile {
-        tags: tags(profile),
-        ..listed_profile(profile, role)
-    }
+    InstanceProfile { tags: tags(profile), ..listed_profile(profile, role) }
 }
 
 /// An entity's tags, or `None` if it has none.
 pub(crate) fn tags(entity: &Entity<'_>) -> Option<Vec<Tag>> {
-    let tags = entity
-        .tags()
-        .clone()
-        .into_iter()
-        .map(|(key, value)| Tag { key, value });
+    let tags = entity.tags().clone().into_iter().map(|(key, value)| Tag { key, value });
     (!entity.tags().is_empty()).then(|| tags.collect())
 }
 

@@ -65,8 +65,7 @@ async fn bind_all(request: &Request<'_>, binding: Binding<'_>) -> Result {
             keys
         });
         let keys = stream::iter(keys).map(Ok);
-        keys.try_for_each_concurrent(REWRITES_MAX, |key| bind(request, binding, key))
-            .await?;
+        keys.try_for_each_concurrent(REWRITES_MAX, |key| bind(request, binding, key)).await?;
         tokio::task::yield_now().await;
     }
     Ok(())
@@ -75,17 +74,12 @@ async fn bind_all(request: &Request<'_>, binding: Binding<'_>) -> Result {
 /// A resource's policy, and those of a stream's consumers.
 fn policies(record: &ResourceRecord) -> impl Iterator<Item = &String> {
     let consumers = record.stream.iter().flat_map(|stream| &stream.consumers);
-    consumers
-        .map(|consumer| &consumer.policy)
-        .chain(record.attributes.get(POLICY.0))
+    consumers.map(|consumer| &consumer.policy).chain(record.attributes.get(POLICY.0))
 }
 
 async fn bind(request: &Request<'_>, binding: Binding<'_>, key: ResourceKey) -> Result {
     for _ in 0..ATTEMPTS_MAX {
-        let record = request
-            .backend
-            .catalog
-            .read(|catalog| catalog.resource(&key).cloned());
+        let record = request.backend.catalog.read(|catalog| catalog.resource(&key).cloned());
         let Some(op) = record.and_then(|record| rewrite(record, binding)) else {
             return Ok(());
         };
@@ -105,10 +99,7 @@ async fn bind(request: &Request<'_>, binding: Binding<'_>, key: ResourceKey) -> 
 
 /// The command that rewrites a record's policies, if any of them names the principal.
 fn rewrite(mut record: ResourceRecord, binding: Binding<'_>) -> Option<CatalogOp> {
-    let own = record
-        .attributes
-        .get(POLICY.0)
-        .and_then(|json| binding.apply(json));
+    let own = record.attributes.get(POLICY.0).and_then(|json| binding.apply(json));
     let mut is_changed = own.is_some();
     for consumer in record.stream.iter_mut().flat_map(|stream| &mut stream.consumers) {
         if let Some(policy) = binding.apply(&consumer.policy) {
@@ -118,11 +109,7 @@ fn rewrite(mut record: ResourceRecord, binding: Binding<'_>) -> Option<CatalogOp
     let changes = own.map(|json| (POLICY.0.to_owned(), json)).into_iter().collect();
     let (key, version) = (record.key, record.version);
     is_changed.then(|| match record.stream {
-        None => CatalogOp::SetAttributes(SetAttributes {
-            key,
-            changes,
-            version,
-        }),
+        None => CatalogOp::SetAttributes(SetAttributes { key, changes, version }),
         stream => CatalogOp::SetStream(SetStream {
             key,
             version,

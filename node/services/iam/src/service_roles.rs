@@ -86,29 +86,19 @@ impl ServiceSession<'_> {
         let Some((name, id)) = role else {
             let [access_key_id, secret, token] =
                 [self.account, "unchecked", "unchecked"].map(str::to_owned);
-            let issued = Issued {
-                access_key_id,
-                secret,
-                token,
-            };
+            let issued = Issued { access_key_id, secret, token };
             return (backend.access.mode() != Mode::Enforce).then_some((issued, String::new()));
         };
         let now = backend.env.clock.stamp()?.0;
         let session = Session {
             account: self.account.to_owned(),
-            subject: Subject::Role {
-                name,
-                id: id.clone(),
-            },
+            subject: Subject::Role { name, id: id.clone() },
             name: Some(self.name.to_owned()),
             keys: self.keys,
             issued_ms: now,
             expires_ms: now + self.lifetime.as_millis() as u64,
             ..Session::default()
         };
-        Some((
-            seal(backend, &token_key(backend)?, session, String::new()).ok()?,
-            id,
-        ))
+        Some((seal(backend, &token_key(backend)?, session, String::new()).ok()?, id))
     }
 }

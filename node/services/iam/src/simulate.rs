@@ -30,9 +30,7 @@ pub(crate) async fn simulate_custom_policy(
     let has_resource_policy =
         input.resource_policy.is_some() || input.resource_handling_option.is_some();
     if has_resource_policy && input.caller_arn.is_none() {
-        return Err(invalid_input(
-            "CallerArn is required to simulate a resource's policy.",
-        ));
+        return Err(invalid_input("CallerArn is required to simulate a resource's policy."));
     }
     if input.resource_handling_option.is_some() {
         catch_up(context).await?;
@@ -49,12 +47,7 @@ pub(crate) async fn simulate_principal_policy(
     let source = &input.policy_source_arn;
     let arn = Arn::parse(source).filter(|arn| arn.account == context.call.caller.account.as_str());
     let identity = read(context, |directory| match (arn, entity_in(source)) {
-        (
-            Some(Arn {
-                resource: "root", ..
-            }),
-            _,
-        ) => Ok(directory.root()),
+        (Some(Arn { resource: "root", .. }), _) => Ok(directory.root()),
         (Some(_), Some((kind, name))) => {
             Ok(directory.identity(&directory.get(kind, name)?, "simulation"))
         }
@@ -102,11 +95,7 @@ fn simulate(
         .map(|json| compile("ResourcePolicy", json, PolicyKind::Resource));
     let given = given.transpose()?;
     let any = ["*".to_owned()];
-    let resources = input
-        .resource_arns
-        .as_deref()
-        .filter(|all| !all.is_empty())
-        .unwrap_or(&any);
+    let resources = input.resource_arns.as_deref().filter(|all| !all.is_empty()).unwrap_or(&any);
     let next = input.marker.as_deref().map_or(Ok(0), str::parse::<usize>);
     let mut next = next.map_err(|_| validation("Invalid Marker."))?;
     let count = input.action_names.len() * resources.len();
@@ -160,10 +149,7 @@ fn add_inputs(identity: &mut Identity, input: &SimulateCustomPolicyInput) -> Res
         "OrderedOrganizationPolicyInputList",
         &input.ordered_organization_policy_input_list,
     )?;
-    let scenario = input
-        .resource_handling_option
-        .as_ref()
-        .filter(|option| *option != STORED);
+    let scenario = input.resource_handling_option.as_ref().filter(|option| *option != STORED);
     reject_option("this ResourceHandlingOption", &scenario)?;
     if let Some(arn) = &input.caller_arn {
         let (Some(account), Some((Kind::User, name))) = (account_in(arn), entity_in(arn)) else {
@@ -171,29 +157,20 @@ fn add_inputs(identity: &mut Identity, input: &SimulateCustomPolicyInput) -> Res
         };
         identity.principal = user(account, arn, name);
     }
-    identity
-        .policies
-        .extend(compile_all("PolicyInputList", &input.policy_input_list)?);
-    let boundaries = input
-        .permissions_boundary_policy_input_list
-        .as_deref()
-        .unwrap_or_default();
+    identity.policies.extend(compile_all("PolicyInputList", &input.policy_input_list)?);
+    let boundaries = input.permissions_boundary_policy_input_list.as_deref().unwrap_or_default();
     match compile_all("PermissionsBoundaryPolicyInputList", boundaries)?.as_slice() {
         [] => {}
         [boundary] => identity.boundary = Some(boundary.clone()),
         _ => return Err(invalid_input("Only one permissions boundary is allowed.")),
     }
-    identity
-        .keys
-        .override_with(keys(input.context_entries.as_deref().unwrap_or_default())?);
+    identity.keys.override_with(keys(input.context_entries.as_deref().unwrap_or_default())?);
     Ok(())
 }
 
 fn compile_all(list: &str, documents: &[String]) -> Result<Vec<Arc<Policy>>> {
     if documents.iter().map(String::len).sum::<usize>() > POLICIES_BYTES_MAX {
-        return Err(invalid_input(format!(
-            "{list} has more than {POLICIES_BYTES_MAX} bytes."
-        )));
+        return Err(invalid_input(format!("{list} has more than {POLICIES_BYTES_MAX} bytes.")));
     }
     let numbered = documents.iter().zip(1..);
     numbered
@@ -227,12 +204,7 @@ fn keys(entries: &[ContextEntry]) -> Result<Keys> {
 
 fn user(account: &str, arn: &str, name: &str) -> Principal {
     let [account, arn, id, name] = [account, arn, "", name].map(str::to_owned);
-    Principal::User {
-        account,
-        arn,
-        id,
-        name,
-    }
+    Principal::User { account, arn, id, name }
 }
 
 fn account_in(arn: &str) -> Option<&str> {
@@ -244,13 +216,8 @@ fn owner<'a>(
     input: &'a SimulateCustomPolicyInput,
     resource: &'a str,
 ) -> &'a str {
-    let named = input
-        .resource_owner
-        .as_deref()
-        .map(|owner| account_in(owner).unwrap_or(owner));
-    account_in(resource)
-        .or(named)
-        .unwrap_or(context.call.caller.account.as_str())
+    let named = input.resource_owner.as_deref().map(|owner| account_in(owner).unwrap_or(owner));
+    account_in(resource).or(named).unwrap_or(context.call.caller.account.as_str())
 }
 
 /// A resource's policy and tags. Results reveal them, so other accounts' resources are denied.
@@ -268,9 +235,7 @@ fn stored_target(context: &Context<'_>, action: &str, resource: &str) -> Result<
     let stored = Arn::parse(resource).and_then(|arn| context.target(arn));
     let mut target = stored.map_or_else(|| Target::named(resource), Arc::unwrap_or_clone);
     // A trust policy has no say in who manages its role.
-    target
-        .policy
-        .take_if(|_| action.to_ascii_lowercase().starts_with("iam:"));
+    target.policy.take_if(|_| action.to_ascii_lowercase().starts_with("iam:"));
     Ok(target)
 }
 

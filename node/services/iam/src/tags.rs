@@ -26,9 +26,7 @@ pub(crate) fn add(entity: &mut Entity<'_>, tags: Option<&[Tag]>) -> Result {
     let mut seen = BTreeSet::new();
     for Tag { key, value } in tags.unwrap_or_default() {
         if key.to_lowercase().starts_with("aws:") {
-            return Err(invalid_input(
-                "Tag keys beginning with aws: are reserved for system use.",
-            ));
+            return Err(invalid_input("Tag keys beginning with aws: are reserved for system use."));
         }
         if !seen.insert(key.to_lowercase()) {
             return Err(invalid_input(
@@ -40,9 +38,7 @@ pub(crate) fn add(entity: &mut Entity<'_>, tags: Option<&[Tag]>) -> Result {
     }
     match entity.tags().len() <= TAGS_MAX {
         true => Ok(()),
-        false => Err(limit_exceeded(
-            "The number of tags has reached the maximum limit.",
-        )),
+        false => Err(limit_exceeded("The number of tags has reached the maximum limit.")),
     }
 }
 

@@ -13,10 +13,7 @@ pub struct KinesisConfig {
 
 impl Default for KinesisConfig {
     fn default() -> KinesisConfig {
-        KinesisConfig {
-            limits_shards: true,
-            shard_scaling: ShardScaling::default(),
-        }
+        KinesisConfig { limits_shards: true, shard_scaling: ShardScaling::default() }
     }
 }
 

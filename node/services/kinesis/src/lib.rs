@@ -50,11 +50,7 @@ impl Kinesis {
     /// Creates the service for one node.
     pub fn new(config: KinesisConfig) -> Kinesis {
         let (streams, read_ahead) = Default::default();
-        Kinesis {
-            config,
-            streams,
-            read_ahead,
-        }
+        Kinesis { config, streams, read_ahead }
     }
 
     /// A stream's fan-out consumers, with what this node has pushed to them.
@@ -70,13 +66,7 @@ impl Kinesis {
 
 impl Service for Kinesis {
     fn data_operations(&self) -> &'static [&'static str] {
-        &[
-            "PutRecord",
-            "PutRecords",
-            "GetRecords",
-            "GetShardIterator",
-            "SubscribeToShard",
-        ]
+        &["PutRecord", "PutRecords", "GetRecords", "GetShardIterator", "SubscribeToShard"]
     }
 
     fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
@@ -108,10 +98,7 @@ impl Service for Kinesis {
     }
 
     fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
-        workers.add(Resharding {
-            internal: backend.internal(),
-            groups: backend.groups.clone(),
-        });
+        workers.add(Resharding { internal: backend.internal(), groups: backend.groups.clone() });
         if self.config.limits_shards {
             workers.add_sweep(ShardScaling {
                 internal: backend.internal(),

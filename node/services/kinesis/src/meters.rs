@@ -11,10 +11,7 @@ use node_core::meters::{Events, Meters, Metric, Namespace, Part, Tally};
 
 use crate::view::StreamView;
 
-const KINESIS: Namespace = Namespace {
-    name: "AWS/Kinesis",
-    dimension: "StreamName",
-};
+const KINESIS: Namespace = Namespace { name: "AWS/Kinesis", dimension: "StreamName" };
 
 /// Records the events of one stream.
 pub(crate) struct Meter<'a>(pub(crate) &'a Meters, pub(crate) &'a StreamView);
@@ -59,10 +56,7 @@ impl Meter<'_> {
                 ("PutRecords.TotalRecords", put.total),
                 ("PutRecords.SuccessfulRecords", put.records),
                 ("PutRecords.ThrottledRecords", put.throttled),
-                (
-                    "PutRecords.FailedRecords",
-                    put.total - put.records - put.throttled,
-                ),
+                ("PutRecords.FailedRecords", put.total - put.records - put.throttled),
             ] {
                 events.add(KINESIS.count(name), value);
             }
@@ -86,10 +80,7 @@ impl Meter<'_> {
     ) {
         self.record(|events| {
             events.add(KINESIS.count("GetRecords.Success"), read.is_some().into());
-            events.add(
-                KINESIS.count("ReadProvisionedThroughputExceeded"),
-                is_throttled.into(),
-            );
+            events.add(KINESIS.count("ReadProvisionedThroughputExceeded"), is_throttled.into());
             events.add(millis("GetRecords.Latency"), took.as_millis() as u64);
             let Some(read) = read else { return };
             events.add(KINESIS.count("GetRecords.Records"), read.records);
@@ -107,10 +98,7 @@ impl Meter<'_> {
     pub(crate) fn subscribed(&self, consumer: &Arc<str>, is_success: bool) {
         let values = [
             (KINESIS.count("SubscribeToShard.Success"), is_success.into()),
-            (
-                KINESIS.count("SubscribeToShard.RateExceeded"),
-                (!is_success).into(),
-            ),
+            (KINESIS.count("SubscribeToShard.RateExceeded"), (!is_success).into()),
         ];
         self.of_consumer(consumer, &values);
     }
@@ -129,11 +117,7 @@ impl Meter<'_> {
     fn of_consumer(&self, name: &Arc<str>, values: &[(Metric, u64)]) {
         self.record(|events| {
             for (metric, value) in values {
-                events.add_to(
-                    Part::Named("ConsumerName", name.clone()),
-                    *metric,
-                    (*value).into(),
-                );
+                events.add_to(Part::Named("ConsumerName", name.clone()), *metric, (*value).into());
             }
         });
     }
@@ -157,11 +141,7 @@ impl Meter<'_> {
 
 fn incoming(events: &mut Events, put: &Put, bytes_name: &'static str) {
     if let Some(throttled) = Tally::of((0..put.total).map(|n| u64::from(n < put.throttled))) {
-        events.add_to(
-            Part::Whole,
-            KINESIS.count("WriteProvisionedThroughputExceeded"),
-            throttled,
-        );
+        events.add_to(Part::Whole, KINESIS.count("WriteProvisionedThroughputExceeded"), throttled);
     }
     if put.records > 0 {
         events.add(KINESIS.count("IncomingRecords"), put.records);

@@ -137,14 +137,10 @@ impl Streams {
         of: &ConsumerRecord,
     ) -> BTreeMap<u32, Progress> {
         let streams = self.0.lock();
-        let shards = streams
-            .get(stream)
-            .into_iter()
-            .flatten()
-            .filter_map(|(shard, totals)| {
-                let (_, progress) = totals.consumers.iter().find(|(name, _)| **name == of.name)?;
-                (progress.version >= of.created_ms).then_some((*shard, *progress))
-            });
+        let shards = streams.get(stream).into_iter().flatten().filter_map(|(shard, totals)| {
+            let (_, progress) = totals.consumers.iter().find(|(name, _)| **name == of.name)?;
+            (progress.version >= of.created_ms).then_some((*shard, *progress))
+        });
         shards.collect()
     }
 
@@ -200,10 +196,7 @@ mod tests {
     use super::*;
 
     fn key(name: &str) -> ResourceKey {
-        ResourceKey {
-            name: name.to_owned(),
-            ..ResourceKey::default()
-        }
+        ResourceKey { name: name.to_owned(), ..ResourceKey::default() }
     }
 
     #[tokio::test(start_paused = true)]
@@ -218,10 +211,7 @@ mod tests {
         streams.collect(first, &mut page);
         let lines = page.lines(&SHARD_RECORDS_IN);
         assert_eq!(lines.len(), 2, "{lines:?}");
-        assert!(
-            lines[0].ends_with("shard=\"shardId-000000000001\"} 3"),
-            "{lines:?}"
-        );
+        assert!(lines[0].ends_with("shard=\"shardId-000000000001\"} 3"), "{lines:?}");
     }
 
     #[tokio::test(start_paused = true)]

@@ -66,18 +66,9 @@ pub fn target(catalog: &CatalogView, arn: Arn<'_>) -> Option<Arc<Target>> {
     };
     let (name, time) = consumer.split_once(':')?;
     let view = catalog.resource_at::<Stream>(arn, stream)?;
-    let consumer = view
-        .content()
-        .consumers
-        .iter()
-        .find(|consumer| consumer.name == name)?;
+    let consumer = view.content().consumers.iter().find(|consumer| consumer.name == name)?;
     let created = (consumer.created_ms / 1000).to_string();
     let resource = &format!("stream/{stream}/consumer/{name}:{created}");
-    (time == "*" || time == created).then(|| {
-        Arc::new(Target::new(
-            Arn { resource, ..arn },
-            &consumer.policy,
-            &consumer.tags,
-        ))
-    })
+    (time == "*" || time == created)
+        .then(|| Arc::new(Target::new(Arn { resource, ..arn }, &consumer.policy, &consumer.tags)))
 }

@@ -41,11 +41,7 @@ impl ReadAhead {
             return;
         }
         let ((sender, records), until) = (oneshot::channel(), Instant::now() + LIFETIME);
-        pending.push(Pending {
-            key,
-            until,
-            records,
-        });
+        pending.push(Pending { key, until, records });
         let pending = self.0.clone();
         tokio::spawn(async move {
             let read = tokio::time::timeout_at(until, read).await.ok().flatten();
@@ -79,12 +75,7 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn only_a_recent_full_answer_to_the_same_read_is_used() {
         let key = |shard| (GroupId(shard), 0, ReadRecords::default());
-        let answer = |next_arrived_ms| {
-            Some(Records {
-                next_arrived_ms,
-                ..Records::default()
-            })
-        };
+        let answer = |next_arrived_ms| Some(Records { next_arrived_ms, ..Records::default() });
         let ahead = ReadAhead::default();
         ahead.start(key(1), ready(answer(7)));
         ahead.start(key(2), ready(answer(0)));
@@ -92,13 +83,9 @@ mod tests {
         ahead.start(key(4), ready(answer(7)));
         ahead.start(key(5), ready(answer(7)));
         assert_eq!(ahead.take(key(1)).await, answer(7));
-        for (shard, why) in [
-            (1, "taken"),
-            (5, "too many"),
-            (2, "not full"),
-            (3, "slow"),
-            (4, "old"),
-        ] {
+        for (shard, why) in
+            [(1, "taken"), (5, "too many"), (2, "not full"), (3, "slow"), (4, "old")]
+        {
             assert_eq!(ahead.take(key(shard)).await, None, "{why}");
         }
     }

@@ -103,9 +103,7 @@ impl StreamViewExt for StreamView {
         let at = self.by_last_key.partition_point(|(last, ..)| *last < key);
         let (_, shard, partition) = self.by_last_key.get(at)?;
         let shard = &self.content().shards[*shard];
-        range_of(shard)
-            .contains(key)
-            .then(|| (shard, &self.partitions[*partition]))
+        range_of(shard).contains(key).then(|| (shard, &self.partitions[*partition]))
     }
 
     fn closed(&self) -> impl Iterator<Item = &ShardRecord> {

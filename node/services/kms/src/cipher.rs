@@ -58,8 +58,7 @@ pub(crate) fn seal(
     bytes.extend(random([0; SALT_BYTES]));
     let (key, nonce) = derive(secret, &bytes)?;
     let mut body = plaintext.to_vec();
-    key.seal_in_place_append_tag(nonce, associated(context), &mut body)
-        .ok()?;
+    key.seal_in_place_append_tag(nonce, associated(context), &mut body).ok()?;
     bytes.extend(body);
     Some(bytes)
 }
@@ -73,10 +72,7 @@ pub(crate) fn open(
     let (header, body) = ciphertext.split_at_checked(HEADER_BYTES)?;
     let (key, nonce) = derive(secret, header)?;
     let mut body = body.to_vec();
-    let length = key
-        .open_in_place(nonce, associated(context), &mut body)
-        .ok()?
-        .len();
+    let length = key.open_in_place(nonce, associated(context), &mut body).ok()?.len();
     body.truncate(length);
     Some(body)
 }

@@ -34,13 +34,9 @@ impl KeyService for DataKeys {
     fn decrypt<'a>(&'a self, usage: KeyUse<'a>, wrapped: &'a [u8]) -> Asked<'a, DataKey> {
         Box::pin(self.perform("Decrypt", usage, move |key, context| {
             let (plaintext, _) = key.decrypt(context, wrapped)?;
-            let plaintext = plaintext
-                .try_into()
-                .map_err(|_| KeyError::InvalidCiphertext(key.arn()))?;
-            Ok(DataKey {
-                plaintext,
-                wrapped: wrapped.to_vec(),
-            })
+            let plaintext =
+                plaintext.try_into().map_err(|_| KeyError::InvalidCiphertext(key.arn()))?;
+            Ok(DataKey { plaintext, wrapped: wrapped.to_vec() })
         }))
     }
 }
@@ -63,10 +59,8 @@ impl DataKeys {
         let attempt = |is_final: bool| {
             let key = store.by_arn(usage.key_arn)?;
             if let Some(who) = usage.requester.filter(|_| access.mode() != Mode::Off) {
-                let permission = Permission::new(operation, Detail::Context(&context)).with(
-                    "kms:ViaService",
-                    policy::via_service(usage.service, &key.place.region),
-                );
+                let permission = Permission::new(operation, Detail::Context(&context))
+                    .with("kms:ViaService", policy::via_service(usage.service, &key.place.region));
                 let (action, (target, keys)) =
                     (permission.action(), permission.on(store, who, &key));
                 // Only `check` records a denial.

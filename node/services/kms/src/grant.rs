@@ -54,10 +54,7 @@ impl Bound {
             }
             _ => return None,
         };
-        Some(Bound {
-            arn: text.to_owned(),
-            id,
-        })
+        Some(Bound { arn: text.to_owned(), id })
     }
 
     /// The ARN, or the id once the principal is deleted.
@@ -125,8 +122,7 @@ impl Constraint {
 
 fn contains(all: &EncryptionContext, some: &EncryptionContext) -> bool {
     some.iter().all(|(name, value)| {
-        all.iter()
-            .any(|own| own.1 == value && own.0.eq_ignore_ascii_case(name))
+        all.iter().any(|own| own.1 == value && own.0.eq_ignore_ascii_case(name))
     })
 }
 
@@ -142,10 +138,7 @@ mod tests {
         let contexts = ["", "a", "b", "ab", "c", "ac", "bc", "abc"].map(context);
         let mut all = vec![Constraint::None];
         for pairs in &contexts[..4] {
-            all.extend([
-                Constraint::Subset(pairs.clone()),
-                Constraint::Equals(pairs.clone()),
-            ]);
+            all.extend([Constraint::Subset(pairs.clone()), Constraint::Equals(pairs.clone())]);
         }
         for wide in &all {
             for narrow in &all {

@@ -62,11 +62,7 @@ impl Resource for Key {
         let materials = (0..).map_while(|n| Material::parse(attributes.get(&Material::name(n))?));
         Key {
             place,
-            target: Arc::new(Target {
-                arn,
-                policy,
-                tags: record.tags.clone(),
-            }),
+            target: Arc::new(Target { arn, policy, tags: record.tags.clone() }),
             status: Status::of(record),
             is_managed: attributes.contains_key(MANAGED_FOR),
             materials: materials.collect(),
@@ -108,10 +104,7 @@ impl Key {
                 key_id: self.place.name.clone(),
                 material: older.len().try_into().ok()?,
             };
-            Some((
-                cipher::seal(&header, &current.secret, context, plaintext)?,
-                current,
-            ))
+            Some((cipher::seal(&header, &current.secret, context, plaintext)?, current))
         });
         sealed.ok_or_else(|| KeyError::Unavailable(self.arn()))
     }
@@ -184,11 +177,7 @@ impl Material {
         let (secret, id) = (Secret::from_hex(words.next()?).ok()?, words.next()?.to_owned());
         let date = words.next().and_then(|date| date.parse().ok()).map(Millis);
         let rotation = date.zip(words.next().and_then(RotationType::parse));
-        Some(Material {
-            secret,
-            id,
-            rotation,
-        })
+        Some(Material { secret, id, rotation })
     }
 }
 
@@ -204,18 +193,13 @@ pub(crate) fn new(policy: &str, description: &str) -> Attributes {
 
 /// Attributes from pairs. In a change, an empty value removes the attribute.
 pub(crate) fn attributes<const N: usize>(pairs: [(&str, &str); N]) -> Attributes {
-    pairs
-        .map(|(name, value)| (name.to_owned(), value.to_owned()))
-        .into()
+    pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).into()
 }
 
 /// The grants in a key's record, by id.
 pub(crate) fn grants(record: &ResourceRecord) -> impl Iterator<Item = (String, Grant)> {
     record.attributes.iter().filter_map(|(name, json)| {
-        Some((
-            name.strip_prefix(GRANT)?.to_owned(),
-            serde_json::from_str(json).ok()?,
-        ))
+        Some((name.strip_prefix(GRANT)?.to_owned(), serde_json::from_str(json).ok()?))
     })
 }
 

@@ -38,11 +38,7 @@ pub(crate) enum Detail<'a> {
 
 impl<'a> Permission<'a> {
     pub(crate) fn new(operation: &'a str, detail: Detail<'a>) -> Permission<'a> {
-        Permission {
-            operation,
-            detail,
-            keys: Keys::default(),
-        }
+        Permission { operation, detail, keys: Keys::default() }
     }
 
     /// Adds a condition key.
@@ -60,20 +56,14 @@ impl<'a> Permission<'a> {
     pub(crate) fn on(&self, store: &Store, who: &Requester, key: &Key) -> (Arc<Target>, Keys) {
         let (action, keys) = (self.action(), self.condition_keys(store, who, key));
         let (ids, granted) = (Bound::ids_of(&who.identity.principal), self.granted(key));
-        let ids: Vec<&str> = ids
-            .iter()
-            .map(String::as_str)
-            .filter(|id| granted.contains(id))
-            .collect();
+        let ids: Vec<&str> =
+            ids.iter().map(String::as_str).filter(|id| granted.contains(id)).collect();
         let decide = || store.access.decide(who, &action, &key.target, &keys);
         if ids.is_empty() || !matches!(decide(), Decision::ImplicitDeny(_)) {
             return (key.target.clone(), keys);
         }
         let grants = Policy::stored("grants", &policy::granting(&action, &ids), PolicyKind::Key);
-        let target = Target {
-            policy: Some(Arc::new(grants)),
-            ..Target::clone(&key.target)
-        };
+        let target = Target { policy: Some(Arc::new(grants)), ..Target::clone(&key.target) };
         (Arc::new(target), keys)
     }
 
@@ -86,20 +76,12 @@ impl<'a> Permission<'a> {
             Detail::None | Detail::Retirement(_) => true,
             Detail::Context(context) => grant.constraint.admits(context),
             Detail::NewGrant(operations, constraint) => {
-                operations
-                    .iter()
-                    .all(|operation| grant.operations.contains(operation.name()))
+                operations.iter().all(|operation| grant.operations.contains(operation.name()))
                     && grant.constraint.covers(constraint)
             }
         };
-        let grants = key
-            .grants
-            .values()
-            .filter(|grant| grant.operations.contains(self.operation));
-        grants
-            .filter(is_within)
-            .map(|grant| grant.grantee.id.as_str())
-            .collect()
+        let grants = key.grants.values().filter(|grant| grant.operations.contains(self.operation));
+        grants.filter(is_within).map(|grant| grant.grantee.id.as_str()).collect()
     }
 
     fn condition_keys(&self, store: &Store, who: &Requester, key: &Key) -> Keys {

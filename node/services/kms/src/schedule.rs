@@ -73,19 +73,13 @@ impl Schedule {
     /// Takes a key's next step.
     async fn advance(&self, place: &ResourceKey, now: Millis) -> Option<()> {
         self.store.catch_up(&place.name).await.ok()?;
-        let key = self
-            .store
-            .catalog
-            .resource_here::<Key>(place)
-            .filter(|key| is_due(key.status, now))?;
+        let key =
+            self.store.catalog.resource_here::<Key>(place).filter(|key| is_due(key.status, now))?;
         let (changes, event) = match key.status.state {
             None => return self.remove(&key).await,
             Some(KeyState::PendingDeletion) => {
                 let names = key.record.attributes.keys();
-                (
-                    names.map(|name| (name.clone(), String::new())).collect(),
-                    "deleted",
-                )
+                (names.map(|name| (name.clone(), String::new())).collect(), "deleted")
             }
             Some(_) => {
                 let mut changes = key.rotation(now, RotationType::Automatic);
@@ -93,20 +87,14 @@ impl Schedule {
                 (changes, "rotated")
             }
         };
-        let set = SetAttributes {
-            key: Some(place.clone()),
-            changes,
-            version: key.record.version,
-        };
+        let set = SetAttributes { key: Some(place.clone()), changes, version: key.record.version };
         self.execute(CatalogOp::SetAttributes(set)).await?;
         tracing::info!(key = key.arn(), "{event} a KMS key on schedule");
         Some(())
     }
 
     async fn remove(&self, key: &Key) -> Option<()> {
-        let ResourceKey {
-            account, region, ..
-        } = &key.place;
+        let ResourceKey { account, region, .. } = &key.place;
         for alias in self.store.aliases(key) {
             let alias = store::place(ResourceType::KeyAlias, account, region, &alias);
             self.execute(CatalogOp::DeleteResource(alias)).await?;

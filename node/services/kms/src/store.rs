@@ -24,12 +24,8 @@ use tokio::time::Instant;
 use crate::key::{self, Key};
 
 /// The aliases of the AWS managed keys.
-pub(crate) const MANAGED_ALIASES: [&str; 4] = [
-    "alias/aws/kinesis",
-    "alias/aws/kinesisvideo",
-    "alias/aws/sns",
-    "alias/aws/sqs",
-];
+pub(crate) const MANAGED_ALIASES: [&str; 4] =
+    ["alias/aws/kinesis", "alias/aws/kinesisvideo", "alias/aws/sns", "alias/aws/sqs"];
 /// The attribute of an alias that has its key's id.
 pub(crate) const TARGET: &str = "TargetKeyId";
 /// A scan lets other tasks run after this many attributes.
@@ -63,13 +59,11 @@ impl Store {
             KeyName::Alias(alias) if MANAGED_ALIASES.contains(&alias) => Some(managed_id(name)),
             KeyName::Alias(alias) => {
                 let alias = at(ResourceType::KeyAlias, alias);
-                self.catalog
-                    .read(|c| c.resource(&alias)?.attributes.get(TARGET).cloned())
+                self.catalog.read(|c| c.resource(&alias)?.attributes.get(TARGET).cloned())
             }
         };
         let key = id.and_then(|id| self.catalog.resource_here::<Key>(&at(ResourceType::Key, &id)));
-        key.filter(|key| key.status.state.is_some())
-            .ok_or_else(|| KeyError::NotFound(name.arn()))
+        key.filter(|key| key.status.state.is_some()).ok_or_else(|| KeyError::NotFound(name.arn()))
     }
 
     /// Like [`Store::find`], for the ARN of a key and not of an alias.
@@ -99,10 +93,7 @@ impl Store {
         });
         // A new cluster agrees on its feature level shortly after it is ready.
         let has_keys = |c: &Catalog| c.may_have(ResourceType::Key);
-        if !self
-            .catalog
-            .comes_true(Instant::now() + self.timeout, has_keys)
-            .await
+        if !self.catalog.comes_true(Instant::now() + self.timeout, has_keys).await
             || !matches!(self.client.catalog(create).await, Ok(CatalogAnswer::Resource(_)))
         {
             return Err(KeyError::Unavailable(arn));
@@ -117,14 +108,9 @@ impl Store {
         own_account: &str,
         name: KeyRef<'_>,
     ) -> Option<ResourceRecord> {
-        let KeyRef {
-            account, region, ..
-        } = name;
+        let KeyRef { account, region, .. } = name;
         let is_meant = |alias: &&str| account == own_account && name.name == KeyName::Alias(alias);
-        let service = MANAGED_ALIASES
-            .into_iter()
-            .find(is_meant)?
-            .strip_prefix("alias/aws/")?;
+        let service = MANAGED_ALIASES.into_iter().find(is_meant)?.strip_prefix("alias/aws/")?;
         let description = format!("The default key of the service {service}");
         let mut attributes = key::new(&policy::managed(account, region, service), &description);
         attributes.extend(key::attributes([
@@ -147,25 +133,12 @@ impl Store {
 
     /// The names of a key's aliases.
     pub(crate) fn aliases(&self, key: &Key) -> Vec<String> {
-        let ResourceKey {
-            account,
-            region,
-            name: id,
-            ..
-        } = &key.place;
+        let ResourceKey { account, region, name: id, .. } = &key.place;
         if key.is_managed {
             let is_own = |alias: &&str| {
-                managed_id(KeyRef {
-                    account,
-                    region,
-                    name: KeyName::Alias(alias),
-                }) == *id
+                managed_id(KeyRef { account, region, name: KeyName::Alias(alias) }) == *id
             };
-            return MANAGED_ALIASES
-                .into_iter()
-                .filter(is_own)
-                .map(str::to_owned)
-                .collect();
+            return MANAGED_ALIASES.into_iter().filter(is_own).map(str::to_owned).collect();
         }
         let mut cached = key.aliases.lock();
         self.catalog.read(|c| {

@@ -52,11 +52,7 @@ impl Coordinator {
 
     fn number_of(&self, group: GroupId) -> Option<u32> {
         let all = partitions::find(&self.backend)?;
-        Some(
-            all.partitions
-                .iter()
-                .position(|partition| partition.group == group)? as u32,
-        )
+        Some(all.partitions.iter().position(|partition| partition.group == group)? as u32)
     }
 }
 
@@ -171,9 +167,7 @@ impl Pollers<'_> {
                 let panic = result.err().and_then(|error| error.try_into_panic().ok());
                 self.forget(id, panic.as_ref().map_or(Duration::ZERO, |_| PANIC_PAUSE));
                 if let Some(panic) = panic {
-                    turn.guard()
-                        .catch::<()>(None, async { resume_unwind(panic) })
-                        .await;
+                    turn.guard().catch::<()>(None, async { resume_unwind(panic) }).await;
                 }
                 ended = self.tasks.try_join_next_with_id();
             }
@@ -198,14 +192,7 @@ impl Pollers<'_> {
                 None => self.term.began,
             };
             let version = record.version;
-            self.known.insert(
-                key.clone(),
-                Known {
-                    version,
-                    duty,
-                    start,
-                },
-            );
+            self.known.insert(key.clone(), Known { version, duty, start });
         }
     }
 
@@ -233,11 +220,7 @@ impl Pollers<'_> {
                 _ => task.retire(),
             }
         }
-        let Coordinator {
-            lambda,
-            backend,
-            budget,
-        } = self.coordinator;
+        let Coordinator { lambda, backend, budget } = self.coordinator;
         for (key, Known { duty, start, .. }) in &self.known {
             if matches!(duty, Duty::Mapping(_) | Duty::Events(..))
                 && !self.running.contains_key(key)
@@ -291,15 +274,13 @@ async fn run(task: Arc<Task>, duty: Duty, start: Instant) {
 
 /// The records of all mappings and event queues.
 fn records(catalog: &Catalog) -> impl Iterator<Item = &ResourceRecord> {
-    [ResourceType::EventSourceMapping, ResourceType::FunctionEvents]
-        .into_iter()
-        .flat_map(|kind| {
-            let first = ResourceKey::default().with_type(kind);
-            let is_of_kind = |record: &&ResourceRecord| {
-                record.key.as_ref().is_some_and(|key| key.resource_type() == kind)
-            };
-            Vec::from_iter(catalog.resources_from(&first).take_while(is_of_kind))
-        })
+    [ResourceType::EventSourceMapping, ResourceType::FunctionEvents].into_iter().flat_map(|kind| {
+        let first = ResourceKey::default().with_type(kind);
+        let is_of_kind = |record: &&ResourceRecord| {
+            record.key.as_ref().is_some_and(|key| key.resource_type() == kind)
+        };
+        Vec::from_iter(catalog.resources_from(&first).take_while(is_of_kind))
+    })
 }
 
 /// Whether a mapping's order needs a wait for runners that still have another coordinator's batch.

@@ -53,9 +53,7 @@ pub(crate) struct DestinationError {
 impl Role<'_> {
     /// A session with the role's current policies.
     pub(crate) fn session(self, backend: &Backend) -> Result<Requester, DestinationError> {
-        let Backend {
-            access, catalog, ..
-        } = backend;
+        let Backend { access, catalog, .. } = backend;
         // A trust policy must see the same `aws:SourceArn` for every version and alias.
         let function = FunctionName::from_arn(self.function_arn).map(|name| name.unqualified_arn());
         let session = function
@@ -88,16 +86,8 @@ pub(crate) async fn send(
                 let attribute = json!({"DataType": data_type, "StringValue": value});
                 body["MessageAttributes"][name] = attribute;
             }
-            let input = CallInput::Json {
-                target: "AmazonSQS.SendMessage",
-                body: &body,
-            };
-            let call = InternalCall {
-                who,
-                resource,
-                input,
-                key,
-            };
+            let input = CallInput::Json { target: "AmazonSQS.SendMessage", body: &body };
+            let call = InternalCall { who, resource, input, key };
             backend.call_with(call, origin(backend, role, record)).await?;
         }
         "sns" => {
@@ -106,21 +96,11 @@ pub(crate) async fn send(
             parameters.extend([("TopicArn", to_arn), ("Message", record.body)]);
             parameters.extend(attributes.iter().map(|(name, value)| (name.as_str(), *value)));
             let input = CallInput::Query(&parameters);
-            backend
-                .call(InternalCall {
-                    who,
-                    resource,
-                    input,
-                    key,
-                })
-                .await?;
+            backend.call(InternalCall { who, resource, input, key }).await?;
         }
         "s3" => {
             let (bucket, body) = (resource.resource, Body::Whole(bytes()));
-            lambda
-                .objects
-                .put(who, bucket, record.object_key, HeaderMap::new(), body)
-                .await?;
+            lambda.objects.put(who, bucket, record.object_key, HeaderMap::new(), body).await?;
         }
         _ => {
             let function = events::authorize(backend, who, to_arn).await?;
@@ -151,16 +131,10 @@ fn origin(backend: &Backend, role: Role<'_>, record: Record<'_>) -> Extensions {
 
 /// A record's attributes as parameters of SNS's `Publish`.
 fn attribute_parameters(record: Record<'_>) -> Vec<(String, &str)> {
-    let entries = (1..)
-        .zip(record.attributes)
-        .flat_map(|(number, &(name, data_type, value))| {
-            [
-                ("Name", name),
-                ("Value.DataType", data_type),
-                ("Value.StringValue", value),
-            ]
+    let entries = (1..).zip(record.attributes).flat_map(|(number, &(name, data_type, value))| {
+        [("Name", name), ("Value.DataType", data_type), ("Value.StringValue", value)]
             .map(|(member, text)| (format!("MessageAttributes.entry.{number}.{member}"), text))
-        });
+    });
     entries.collect()
 }
 
@@ -178,9 +152,7 @@ pub(crate) async fn check(
         to_arn.trim_end_matches(":$LATEST") != role.function_arn.trim_end_matches(":$LATEST"),
         "You can't specify the function as a destination for itself."
     );
-    let sender = &role
-        .session(&lambda.backend)
-        .map_err(|error| invalid(error.message))?;
+    let sender = &role.session(&lambda.backend).map_err(|error| invalid(error.message))?;
     let action = match to.service {
         "s3" => {
             let checked = lambda.objects.check_put(sender, to.resource, "aws/lambda/").await;
@@ -225,10 +197,7 @@ impl fmt::Display for DestinationError {
 
 impl From<CallError> for DestinationError {
     fn from(error: CallError) -> DestinationError {
-        DestinationError {
-            message: error.to_string(),
-            is_transient: error.is_transient(),
-        }
+        DestinationError { message: error.to_string(), is_transient: error.is_transient() }
     }
 }
 
@@ -236,10 +205,7 @@ impl From<ApiError> for DestinationError {
     fn from(error: ApiError) -> DestinationError {
         let is_throttled = error.is(api_lambda::errors::throttled().spec());
         let error = DestinationError::from(CallError::from(error));
-        DestinationError {
-            is_transient: error.is_transient || is_throttled,
-            ..error
-        }
+        DestinationError { is_transient: error.is_transient || is_throttled, ..error }
     }
 }
 

@@ -88,9 +88,7 @@ impl<'a> Consumer for Poller<'a> {
 
     fn concurrency_max(&self) -> u32 {
         let function = self.task.backend.catalog.resource_here::<Function>(self.function);
-        function
-            .and_then(|function| function.reserved_concurrency)
-            .unwrap_or(CONCURRENCY_MAX)
+        function.and_then(|function| function.reserved_concurrency).unwrap_or(CONCURRENCY_MAX)
     }
 
     async fn wait(&self) -> Result<(), String> {
@@ -115,12 +113,7 @@ impl<'a> Consumer for Poller<'a> {
         Ok(received.messages.pop().map(|message| {
             memory.keep(message.body.len());
             lease.add(queue.partition(0), message.receipt.unwrap_or_default());
-            Taken {
-                queue,
-                message,
-                lease,
-                _memory: memory,
-            }
+            Taken { queue, message, lease, _memory: memory }
         }))
     }
 
@@ -133,14 +126,7 @@ impl<'a> Consumer for Poller<'a> {
             Next::Delete => {
                 let receipts = Vec::from_iter(taken.message.receipt);
                 let delete = QueueOp::Delete(Delete { receipts });
-                ask(
-                    &self.task.backend,
-                    taken.queue.partition(0),
-                    Bytes::new(),
-                    delete,
-                    None,
-                )
-                .await;
+                ask(&self.task.backend, taken.queue.partition(0), Bytes::new(), delete, None).await;
             }
             Next::Retry(delay) => {
                 taken.lease.hide(delay).await;
@@ -161,11 +147,7 @@ impl<'a> Consumer for Poller<'a> {
 impl Poller<'_> {
     fn queue(&self) -> Result<Arc<View<EventQueue>>, String> {
         let key = self.function.with_type(EventQueue::TYPE);
-        self.task
-            .backend
-            .catalog
-            .resource_here(&key)
-            .ok_or_else(|| UNAVAILABLE.to_owned())
+        self.task.backend.catalog.resource_here(&key).ok_or_else(|| UNAVAILABLE.to_owned())
     }
 
     async fn attempt(&self, message: &Delivered) -> Next {
@@ -173,10 +155,7 @@ impl Poller<'_> {
         let age =
             || Duration::from_millis(backend.env.clock.now().0.saturating_sub(message.sent_ms));
         let postpone = || Next::Postpone(POSTPONED.clamp(age() / 4));
-        let name = FunctionName {
-            key: self.function.clone(),
-            qualifier: event.qualifier.clone(),
-        };
+        let name = FunctionName { key: self.function.clone(), qualifier: event.qualifier.clone() };
         let resolved = match function::find(backend, &name).await {
             Ok(resolved) => resolved,
             Err(error) if error.is(name.not_found().spec()) => {
@@ -192,10 +171,7 @@ impl Poller<'_> {
         } else if age() >= age_max {
             (Condition::EventAgeExceeded, None)
         } else {
-            self.meter(
-                LAMBDA.metric("AsyncEventAge", "Milliseconds"),
-                age().as_millis() as u64,
-            );
+            self.meter(LAMBDA.metric("AsyncEventAge", "Milliseconds"), age().as_millis() as u64);
             let call = Call {
                 request_id: event.request_id.clone(),
                 trace: event.trace.clone(),
@@ -213,16 +189,7 @@ impl Poller<'_> {
             }
         };
         let attempts = message.receive_count.saturating_sub(ran.is_none().into());
-        self.finish(
-            &resolved,
-            Ending {
-                event,
-                condition,
-                attempts,
-                ran,
-            },
-        )
-        .await;
+        self.finish(&resolved, Ending { event, condition, attempts, ran }).await;
         Next::Delete
     }
 
@@ -230,11 +197,7 @@ impl Poller<'_> {
     async fn finish(&self, resolved: &Resolved, ending: Ending) {
         let (config, request_id) = (resolved.event_config(), &ending.event.request_id);
         let is_success = ending.condition == Condition::Success;
-        if let Some(to) = if is_success {
-            config.on_success
-        } else {
-            config.on_failure
-        } {
+        if let Some(to) = if is_success { config.on_success } else { config.on_failure } {
             let now_ms = self.task.backend.env.clock.now().0;
             let date = utc(now_ms).format("%Y/%m/%d/%Y-%m-%dT%H.%M.%S").to_string();
             let record = Record {
@@ -243,8 +206,7 @@ impl Poller<'_> {
                 object_key: &format!("aws/lambda/async/{}/{date}-{request_id}", self.function.name),
                 ..Record::default()
             };
-            self.send(resolved, &to, record, "DestinationDeliveryFailures")
-                .await;
+            self.send(resolved, &to, record, "DestinationDeliveryFailures").await;
         }
         if is_success {
             return self.task.lambda.counters.add(Fate::EventSucceeded, 1);
@@ -256,11 +218,7 @@ impl Poller<'_> {
                 body: &String::from_utf8_lossy(&ending.event.payload),
                 attributes: &[
                     ("RequestID", "String", request_id),
-                    (
-                        "ErrorCode",
-                        "Number",
-                        if ending.ran.is_some() { "200" } else { "429" },
-                    ),
+                    ("ErrorCode", "Number", if ending.ran.is_some() { "200" } else { "429" }),
                     ("ErrorMessage", "String", &ending.error_message()),
                 ],
                 ..Record::default()
@@ -277,10 +235,8 @@ impl Poller<'_> {
         mut record: Record<'_>,
         errors: &'static str,
     ) {
-        let role = Role {
-            function_arn: &resolved.name.arn(),
-            role_arn: &resolved.version.config.role,
-        };
+        let role =
+            Role { function_arn: &resolved.name.arn(), role_arn: &resolved.version.config.role };
         record.key = Some(random_id(&self.task.backend.env).0);
         let mut pause = Duration::ZERO;
         while let Err(error) = destinations::send(&self.task.lambda, role, to, record).await {
@@ -299,10 +255,7 @@ impl Poller<'_> {
     }
 
     fn meter(&self, metric: Metric, value: u64) {
-        self.task
-            .backend
-            .meters
-            .record(Some(self.function), |events| events.add(metric, value));
+        self.task.backend.meters.record(Some(self.function), |events| events.add(metric, value));
     }
 }
 
@@ -362,10 +315,7 @@ impl Ending {
             #[serde(rename = "errorMessage")]
             message: String,
         }
-        let error = self
-            .ran
-            .as_ref()
-            .and_then(|ran| serde_json::from_slice(&ran.payload).ok());
+        let error = self.ran.as_ref().and_then(|ran| serde_json::from_slice(&ran.payload).ok());
         let mut message = error.map_or_else(String::new, |error: Error| error.message);
         message.retain(|c| matches!(c, '\n' | ' '..='\u{fffd}' | '\u{10000}'..));
         match message.is_empty() {
@@ -377,6 +327,5 @@ impl Ending {
 
 fn json_or_string(payload: &[u8]) -> Box<RawValue> {
     let json = serde_json::from_slice(payload);
-    json.or_else(|_| to_raw_value(&String::from_utf8_lossy(payload)))
-        .unwrap_or_default()
+    json.or_else(|_| to_raw_value(&String::from_utf8_lossy(payload))).unwrap_or_default()
 }

@@ -49,9 +49,7 @@ impl Event {
     }
 
     fn attributes(&self) -> Bytes {
-        serde_json::to_vec(self)
-            .expect("an event has only strings")
-            .into()
+        serde_json::to_vec(self).expect("an event has only strings").into()
     }
 }
 
@@ -86,14 +84,7 @@ pub(crate) async fn enqueue(
         body: event.payload,
         ..SendEntry::default()
     }];
-    add(
-        backend,
-        function,
-        idempotency_key,
-        QueueOp::Send(queue::Send { entries }),
-        1,
-    )
-    .await
+    add(backend, function, idempotency_key, QueueOp::Send(queue::Send { entries }), 1).await
 }
 
 /// See [`Service::accept`](node_core::service::Service::accept).
@@ -123,11 +114,7 @@ pub(crate) async fn accept(
     if count > 0 {
         // Senders keep order for each ARN, but all qualifiers of a function share this queue.
         let origin = transfer.origin ^ u64::from(crc32c::crc32c(arn.as_bytes())) << 32;
-        let accept = QueueOp::Accept(Accept {
-            origin,
-            messages,
-            ended_before: 0,
-        });
+        let accept = QueueOp::Accept(Accept { origin, messages, ended_before: 0 });
         let added = add(backend, &function.key, Bytes::new(), accept, count).await;
         added.map_err(|_| TransferError::Unavailable)?;
     }
@@ -141,16 +128,12 @@ pub(crate) async fn authorize(
     arn: &str,
 ) -> Result<FunctionName, TransferError> {
     let name = FunctionName::from_arn(arn).ok_or(TransferError::Missing)?;
-    function::find(backend, &name)
-        .await
-        .map_err(|error| match error.spec().fault {
-            Fault::Sender => TransferError::Missing,
-            Fault::Receiver => TransferError::Unavailable,
-        })?;
+    function::find(backend, &name).await.map_err(|error| match error.spec().fault {
+        Fault::Sender => TransferError::Missing,
+        Fault::Receiver => TransferError::Unavailable,
+    })?;
     let target = function::target(backend, &name).ok_or(TransferError::Missing)?;
-    let checked = backend
-        .access
-        .check(sender, "lambda:InvokeFunction", &target, &Keys::default());
+    let checked = backend.access.check(sender, "lambda:InvokeFunction", &target, &Keys::default());
     checked.map(|()| name).map_err(|_| TransferError::Denied)
 }
 
@@ -184,9 +167,7 @@ async fn find_or_create(
         return Some(queue);
     }
     // The queue of a deleted function keeps the name until its replicas are closed.
-    catalog
-        .comes_true(Instant::now() + timeout, |catalog| !catalog.keeps_name(&key))
-        .await;
+    catalog.comes_true(Instant::now() + timeout, |catalog| !catalog.keeps_name(&key)).await;
     let create = CatalogOp::CreateResource(CreateResource {
         key: Some(key.clone()),
         partitions: 1,

@@ -38,25 +38,12 @@ pub(crate) async fn invoke(
             "Create the function with CreateFunction to invoke it asynchronously."
         );
     }
-    let status = |code| InvokeOutput {
-        status_code: Some(code),
-        ..InvokeOutput::default()
-    };
+    let status = |code| InvokeOutput { status_code: Some(code), ..InvokeOutput::default() };
     match kind {
         InvocationType::DryRun => Ok(status(204)),
         InvocationType::Event => {
-            let Call {
-                request_id,
-                trace,
-                payload,
-                ..
-            } = call;
-            let event = events::Event {
-                qualifier: name.qualifier,
-                request_id,
-                trace,
-                payload,
-            };
+            let Call { request_id, trace, payload, .. } = call;
+            let event = events::Event { qualifier: name.qualifier, request_id, trace, payload };
             events::enqueue(backend, &name.key, event, context.invocation.clone()).await?;
             Ok(status(202))
         }
@@ -77,10 +64,7 @@ pub(crate) async fn invoke(
 }
 
 fn parse(context: &Context<'_>, input: InvokeInput) -> Result<Call, ApiError> {
-    ensure!(
-        input.durable_execution_name.is_none(),
-        "Durable executions are not supported."
-    );
+    ensure!(input.durable_execution_name.is_none(), "Durable executions are not supported.");
     ensure!(input.tenant_id.is_none(), "Tenant isolation is not supported.");
     let malformed = |message: String| ApiError::new(&specs::INVALID_REQUEST_CONTENT, message);
     let payload = input.payload.map(|blob| blob.0).filter(|bytes| !bytes.is_empty());
@@ -92,11 +76,8 @@ fn parse(context: &Context<'_>, input: InvokeInput) -> Result<Call, ApiError> {
         let message = "Client context must be a valid Base64-encoded JSON object.";
         client_context(&encoded).ok_or_else(|| malformed(message.to_owned()))
     });
-    let trace = context
-        .head
-        .headers
-        .get("x-amzn-trace-id")
-        .filter(|value| value.len() <= TRACE_BYTES_MAX);
+    let trace =
+        context.head.headers.get("x-amzn-trace-id").filter(|value| value.len() <= TRACE_BYTES_MAX);
     Ok(Call {
         function: FunctionName::parse(
             &context.call.caller,
@@ -113,13 +94,9 @@ fn parse(context: &Context<'_>, input: InvokeInput) -> Result<Call, ApiError> {
 
 /// Decodes a `ClientContext` into JSON that fits in a header of the Runtime API.
 fn client_context(encoded: &str) -> Option<String> {
-    let json = (encoded.len() <= CLIENT_CONTEXT_BYTES_MAX)
-        .then(|| STANDARD.decode(encoded))?
-        .ok()?;
-    let json = serde_json::from_slice(&json)
-        .ok()
-        .filter(Value::is_object)?
-        .to_string();
+    let json =
+        (encoded.len() <= CLIENT_CONTEXT_BYTES_MAX).then(|| STANDARD.decode(encoded))?.ok()?;
+    let json = serde_json::from_slice(&json).ok().filter(Value::is_object)?.to_string();
     let escape = |unit: u16| match u8::try_from(unit) {
         Ok(byte @ ..0x7f) => char::from(byte).to_string(),
         _ => format!("\\u{unit:04x}"),

@@ -109,13 +109,7 @@ mod handlers {
 
 impl Service for Lambda {
     fn data_operations(&self) -> &'static [&'static str] {
-        &[
-            "PollInvocations",
-            "ReportInvocation",
-            "Invoke",
-            "PutFunctionLogs",
-            "ReadFunctionCode",
-        ]
+        &["PollInvocations", "ReportInvocation", "Invoke", "PutFunctionLogs", "ReadFunctionCode"]
     }
 
     fn may_wait(&self, operation: &str) -> bool {

@@ -2,10 +2,7 @@
 
 use node_core::meters::{Metric, Namespace};
 
-pub(crate) static LAMBDA: Namespace = Namespace {
-    name: "AWS/Lambda",
-    dimension: "FunctionName",
-};
+pub(crate) static LAMBDA: Namespace = Namespace { name: "AWS/Lambda", dimension: "FunctionName" };
 
 pub(crate) const INVOCATIONS: Metric = LAMBDA.count("Invocations");
 pub(crate) const ERRORS: Metric = LAMBDA.count("Errors");

@@ -48,9 +48,7 @@ pub struct MappingOutline {
 impl MappingOutline {
     /// Reads the local catalog.
     pub fn of(backend: &Backend, key: &ResourceKey) -> Option<MappingOutline> {
-        let mapping = backend
-            .catalog
-            .read(|catalog| Mapping::of(catalog.resource(key)?))?;
+        let mapping = backend.catalog.read(|catalog| Mapping::of(catalog.resource(key)?))?;
         Some(MappingOutline {
             source_arn: mapping.source_arn,
             function_arn: mapping.function_arn,

@@ -42,9 +42,7 @@ pub(crate) async fn ensure(backend: &Backend) -> Result<(), ApiError> {
     let (catalog, until) = (&backend.catalog, Instant::now() + backend.limits.timeout);
     // A new cluster agrees on its feature level shortly after it is ready.
     if find(backend).is_none()
-        && catalog
-            .comes_true(until, |c| c.may_have(Coordinators::TYPE))
-            .await
+        && catalog.comes_true(until, |c| c.may_have(Coordinators::TYPE)).await
     {
         let create = CatalogOp::CreateResource(CreateResource {
             key: Some(key()),
@@ -52,11 +50,7 @@ pub(crate) async fn ensure(backend: &Backend) -> Result<(), ApiError> {
             replicas: backend.partitions.replicas,
             ..CreateResource::default()
         });
-        backend
-            .internal()
-            .catalog(create)
-            .await
-            .map_err(|_| service_unavailable())?;
+        backend.internal().catalog(create).await.map_err(|_| service_unavailable())?;
     }
     let exists = catalog.comes_true(until, |c| c.resource(&key()).is_some()).await;
     exists.then_some(()).ok_or_else(service_unavailable)
@@ -74,7 +68,5 @@ pub(crate) fn group_of(backend: &Backend, uuid: &str) -> Option<GroupId> {
 
 /// A hash that all nodes and versions agree on.
 pub(crate) fn hash(parts: &[&str]) -> u32 {
-    parts
-        .iter()
-        .fold(0, |hash, part| crc32c::crc32c_append(hash, part.as_bytes()))
+    parts.iter().fold(0, |hash, part| crc32c::crc32c_append(hash, part.as_bytes()))
 }

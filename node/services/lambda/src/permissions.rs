@@ -86,17 +86,9 @@ fn remove_permission(request: &Request<'_>, input: &RemovePermissionInput) -> Re
     let qualifier = input.qualifier.as_deref();
     let name = FunctionName::parse(&request.call.caller, &input.function_name, qualifier)?;
     let keys = crate::function::resolve(request.backend, &name).and_then(|found| {
-        let mut all = found
-            .function
-            .policies
-            .get(name.qualifier_or_latest())?
-            .statements
-            .iter();
+        let mut all = found.function.policies.get(name.qualifier_or_latest())?.statements.iter();
         let principal = &all.find(|statement| statement["Sid"] == input.statement_id)?["Principal"];
-        let principal = principal
-            .get("Service")
-            .or(principal.get("AWS"))
-            .unwrap_or(principal);
+        let principal = principal.get("Service").or(principal.get("AWS")).unwrap_or(principal);
         Some(Keys::default().with("lambda:Principal", principal.as_str()?))
     });
     check_arn(request, &request.action(), &name.arn(), &keys.unwrap_or_default())

@@ -32,34 +32,17 @@ pub(crate) fn authorize(context: &Context<'_>) -> Result<(), ApiError> {
 
 pub(crate) async fn poll_invocations(context: &Context<'_>, input: RunnerRequest) -> Response {
     let poll: Poll = parse(input).await?;
-    ensure!(
-        poll.coordinator < COORDINATORS,
-        "There are only {COORDINATORS} coordinators."
-    );
-    ensure!(
-        (1..=128).contains(&poll.runner.len()),
-        "A runner's id must have 1 to 128 bytes."
-    );
+    ensure!(poll.coordinator < COORDINATORS, "There are only {COORDINATORS} coordinators.");
+    ensure!((1..=128).contains(&poll.runner.len()), "A runner's id must have 1 to 128 bytes.");
     let (backend, began) = (context.backend, Instant::now());
     let work = if partitions::find(backend).is_some() {
         node_iam::prepare_sessions(context).await?;
-        context
-            .service
-            .invoker
-            .poll(poll)
-            .await
-            .map_err(|_| service_unavailable())
+        context.service.invoker.poll(poll).await.map_err(|_| service_unavailable())
     } else {
         let key = partitions::key();
-        backend
-            .catalog
-            .comes_true(began + POLL_WAIT, |c| c.resource(&key).is_some())
-            .await;
+        backend.catalog.comes_true(began + POLL_WAIT, |c| c.resource(&key).is_some()).await;
         // Only a coordinator may renew the lease of invocations.
-        Ok(encode(&Work {
-            cancel: poll.running,
-            invocations: Vec::new(),
-        }))
+        Ok(encode(&Work { cancel: poll.running, invocations: Vec::new() }))
     };
     context.waited.add(began.elapsed());
     respond(work?)
@@ -74,32 +57,18 @@ pub(crate) async fn report_invocation(context: &Context<'_>, input: RunnerReques
     let tail = &mut report.log_tail;
     let start = (tail.len().saturating_sub(TAIL_BYTES_MAX)..).find(|at| tail.is_char_boundary(*at));
     tail.drain(..start.unwrap_or(0));
-    context
-        .service
-        .invoker
-        .report(report)
-        .await
-        .map_err(|_| service_unavailable())?;
+    context.service.invoker.report(report).await.map_err(|_| service_unavailable())?;
     respond("{}".into())
 }
 
 pub(crate) async fn put_function_logs(context: &Context<'_>, input: RunnerRequest) -> Response {
     let logs: Logs = parse(input).await?;
-    let Backend {
-        access, catalog, ..
-    } = context.backend;
-    let arn = Arn::new(
-        "lambda",
-        &logs.region,
-        &logs.account,
-        &format!("function:{}", logs.name),
-    )
-    .to_string();
+    let Backend { access, catalog, .. } = context.backend;
+    let arn = Arn::new("lambda", &logs.region, &logs.account, &format!("function:{}", logs.name))
+        .to_string();
     let sender = node_iam::service_session(access, catalog, PRINCIPAL, &arn, &logs.role);
-    let events = logs
-        .lines
-        .into_iter()
-        .map(|(time_ms, message)| node_logs::Event { time_ms, message });
+    let events =
+        logs.lines.into_iter().map(|(time_ms, message)| node_logs::Event { time_ms, message });
     let id = digest(&SHA256, format!("{} {}", logs.sequence, logs.stream).as_bytes());
     let append = node_logs::Append {
         sender: &sender.ok_or_else(|| invalid("The function's role cannot be assumed."))?,
@@ -126,15 +95,10 @@ async fn parse<T: DeserializeOwned + Send + 'static>(input: RunnerRequest) -> Re
     let body = input.body.unwrap_or_default().0;
     let parsed = convert(body.len(), move || serde_json::from_slice(&body)).await;
     parsed.ok_or_else(service_unavailable)?.map_err(|error| {
-        invalid(format!(
-            "The runner's request is malformed at column {}.",
-            error.column()
-        ))
+        invalid(format!("The runner's request is malformed at column {}.", error.column()))
     })
 }
 
 fn respond(body: Bytes) -> Response {
-    Ok(RunnerResponse {
-        body: Some(Blob(body)),
-    })
+    Ok(RunnerResponse { body: Some(Blob(body)) })
 }

@@ -34,14 +34,7 @@ impl Task {
         term: Arc<Term>,
     ) -> Task {
         let (retired, invoking) = Default::default();
-        Task {
-            lambda,
-            backend,
-            budget,
-            term,
-            retired,
-            invoking,
-        }
+        Task { lambda, backend, budget, term, retired, invoking }
     }
 
     /// Runs a function of this coordinator. Never returns if the task was retired before.

@@ -58,19 +58,14 @@ impl Lambda {
             let mut arn = Arn::parse(call.arn).ok_or(CallError::Missing)?;
             arn.account = operator.as_str();
             let (target, keys) = (Target::named(arn), Keys::default());
-            backend
-                .access
-                .check(call.sender, ACTION, &target, &keys)
-                .map_err(|_| denied(&call))?;
+            backend.access.check(call.sender, ACTION, &target, &keys).map_err(|_| denied(&call))?;
         }
         let urls = &self.config.functions;
         if let (None, Some(limit)) = (&call.permit, urls.limit(call.arn)) {
             call.permit = limit.permits.acquire_owned().await.ok();
         }
         let url = urls.url(call.arn).ok_or(CallError::Missing)?;
-        let answer = self
-            .client
-            .invoke(url, call.invocation, call.payload, call.permit);
+        let answer = self.client.invoke(url, call.invocation, call.payload, call.permit);
         answer.await.map_err(CallError::Unreachable)
     }
 
@@ -107,10 +102,7 @@ impl Lambda {
             Ok(Outcome::Throttled(_)) => Ok(answer(StatusCode::TOO_MANY_REQUESTS, Bytes::new())),
             Ok(Outcome::Missing) => Err(CallError::Missing),
             Ok(Outcome::NotRun(reason) | Outcome::Lost(reason) | Outcome::RunnerFault(reason)) => {
-                Err(CallError::Lambda(ApiError::new(
-                    service_unavailable().spec(),
-                    reason,
-                )))
+                Err(CallError::Lambda(ApiError::new(service_unavailable().spec(), reason)))
             }
             Err(_) => Ok(answer(StatusCode::GATEWAY_TIMEOUT, Bytes::new())),
         }
@@ -135,16 +127,9 @@ async fn admit(backend: &Backend, call: &FunctionCall<'_>) -> Result<FunctionNam
 
 fn denied(call: &FunctionCall<'_>) -> CallError {
     let sender = call.sender.identity.principal.arn();
-    CallError::Denied(format!(
-        "{sender} is not authorized to perform: {ACTION} on {}",
-        call.arn
-    ))
+    CallError::Denied(format!("{sender} is not authorized to perform: {ACTION} on {}", call.arn))
 }
 
 fn answer(status: StatusCode, body: Bytes) -> Answer {
-    Answer {
-        status,
-        headers: HeaderMap::new(),
-        body,
-    }
+    Answer { status, headers: HeaderMap::new(), body }
 }

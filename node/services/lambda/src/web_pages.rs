@@ -18,18 +18,10 @@ pub(crate) fn reject<'a>(backend: &Backend, head: &Parts) -> Option<Responding<'
     }
     // All of Lambda's paths start with a date and a collection.
     let start = |path| str::split(path, '/').take(3);
-    SERVICE
-        .routes
-        .iter()
-        .find(|route| start(route.path).eq(start(head.uri.path())))?;
-    let error = ApiError::new(
-        &ACCESS_DENIED,
-        "Web pages can call Lambda only with --auth enforce.",
-    );
-    let framing = Framing {
-        codec: Codec::RestJson,
-        service: &SERVICE,
-    };
+    SERVICE.routes.iter().find(|route| start(route.path).eq(start(head.uri.path())))?;
+    let error =
+        ApiError::new(&ACCESS_DENIED, "Web pages can call Lambda only with --auth enforce.");
+    let framing = Framing { codec: Codec::RestJson, service: &SERVICE };
     let response = framing.fail(&error, &random_id(&backend.env).to_string());
     Some(Box::pin(std::future::ready(response)))
 }

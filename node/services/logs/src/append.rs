@@ -50,9 +50,7 @@ pub async fn append(backend: &Backend, append: Append<'_>) -> Result<(), ApiErro
     let key = group::key(append.account, append.region, append.group);
     let check = |action, stream| {
         let target = group::target(backend, &key, Some(stream));
-        let checked = backend
-            .access
-            .check(append.sender, action, &target, &Keys::default());
+        let checked = backend.access.check(append.sender, action, &target, &Keys::default());
         checked.map_err(|_| access_denied(&target.arn))
     };
     check("logs:CreateLogStream", append.stream)?;
@@ -66,11 +64,7 @@ pub async fn append(backend: &Backend, append: Append<'_>) -> Result<(), ApiErro
         }
     };
     let put = ShardOp::Put(records(&append));
-    match backend
-        .internal()
-        .shard_once(group.partition(0).group, append.id, put)
-        .await
-    {
+    match backend.internal().shard_once(group.partition(0).group, append.id, put).await {
         Ok(ShardAnswer::Placed(_)) => Ok(()),
         _ => Err(service_unavailable()),
     }
@@ -88,9 +82,8 @@ async fn create(backend: &Backend, key: &ResourceKey) -> Result<(), ApiError> {
         return Err(too_many_groups(limits.quotas.log_groups));
     }
     let until = tokio::time::Instant::now() + limits.timeout;
-    let free = catalog.comes_true(until, |c| {
-        c.may_have(ResourceType::LogGroup) && !c.keeps_name(key)
-    });
+    let free =
+        catalog.comes_true(until, |c| c.may_have(ResourceType::LogGroup) && !c.keeps_name(key));
     if !free.await {
         return Err(service_unavailable());
     }
@@ -103,11 +96,7 @@ async fn create(backend: &Backend, key: &ResourceKey) -> Result<(), ApiError> {
 }
 
 fn records(append: &Append<'_>) -> PutRecords {
-    let mut events = append
-        .events
-        .iter()
-        .filter(|event| !event.message.is_empty())
-        .peekable();
+    let mut events = append.events.iter().filter(|event| !event.message.is_empty()).peekable();
     let mut entries = Vec::new();
     while events.peek().is_some() {
         let (mut batch, mut bytes) = (Batch::default(), 0);
@@ -115,10 +104,7 @@ fn records(append: &Append<'_>) -> PutRecords {
             let mut ends = (0..=event.message.len().min(EVENT_BYTES_MAX)).rev();
             let message = ends.find_map(|end| event.message.get(..end)).unwrap_or_default();
             bytes += event.encoded_len();
-            batch.events.push(Event {
-                time_ms: event.time_ms,
-                message: message.to_owned(),
-            });
+            batch.events.push(Event { time_ms: event.time_ms, message: message.to_owned() });
         }
         entries.push(RecordEntry {
             number: entries.len() as u32,

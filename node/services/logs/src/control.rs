@@ -21,20 +21,9 @@ pub(crate) async fn create_log_group(
     create.given = [(CREATOR.to_owned(), format!("{:x}", context.invocation))].into();
     create.complete = create.given.clone();
     create.tags = input.tags.unwrap_or_default();
-    let exists = || {
-        ApiError::new(
-            &specs::RESOURCE_ALREADY_EXISTS,
-            "The specified log group already exists",
-        )
-    };
-    create_once_free(
-        context,
-        context.invocation.clone(),
-        create,
-        exists,
-        internal_failure,
-    )
-    .await?;
+    let exists =
+        || ApiError::new(&specs::RESOURCE_ALREADY_EXISTS, "The specified log group already exists");
+    create_once_free(context, context.invocation.clone(), create, exists, internal_failure).await?;
     Ok(Done {})
 }
 
@@ -65,11 +54,7 @@ pub(crate) async fn put_retention_policy(
     // A quiet or parked shard would keep its old retention until its next event.
     let group = group::find(context, &input.log_group_name).await?;
     let configure = group::configure(&group.record, context.service.config);
-    let answer = context
-        .backend
-        .internal()
-        .shard(group.partition(0).group, configure)
-        .await;
+    let answer = context.backend.internal().shard(group.partition(0).group, configure).await;
     answer.map(|_| Done {}).map_err(|_| service_unavailable())
 }
 
@@ -77,13 +62,7 @@ pub(crate) async fn list_tags_for_resource(
     context: &Context<'_>,
     input: ListTagsForResourceInput,
 ) -> Result<ListTagsForResourceOutput> {
-    let tags = Some(
-        group::find(context, &input.resource_arn)
-            .await?
-            .record
-            .tags
-            .clone(),
-    );
+    let tags = Some(group::find(context, &input.resource_arn).await?.record.tags.clone());
     Ok(ListTagsForResourceOutput { tags })
 }
 
@@ -92,17 +71,12 @@ pub(crate) async fn describe_log_groups(
     input: DescribeLogGroupsInput,
 ) -> Result<DescribeLogGroupsOutput> {
     input.check()?;
-    let first = key_of(
-        context,
-        input.log_group_name_prefix.as_deref().unwrap_or_default(),
-    )?;
+    let first = key_of(context, input.log_group_name_prefix.as_deref().unwrap_or_default())?;
     let list = List::of(&["log groups", &first.name]);
     let after = input.next_token.as_ref().map(|token| list.open(token));
     let after = after.transpose().map_err(|_| invalid_token())?;
     let named = input.log_group_identifiers.iter().flatten();
-    let named = named
-        .map(|one| key_of(context, one))
-        .collect::<Result<Vec<_>>>()?;
+    let named = named.map(|one| key_of(context, one)).collect::<Result<Vec<_>>>()?;
     let is_wanted = |record: &&ResourceRecord| {
         record.key.as_ref().is_some_and(|key| {
             input.selects(&key.account, &key.name) && (named.is_empty() || named.contains(key))
@@ -115,10 +89,7 @@ pub(crate) async fn describe_log_groups(
     });
     let last = groups.last().and_then(|group| group.log_group_name.as_ref());
     let next_token = last.filter(|_| has_more).map(|name| list.token(name));
-    Ok(DescribeLogGroupsOutput {
-        log_groups: Some(groups),
-        next_token,
-    })
+    Ok(DescribeLogGroupsOutput { log_groups: Some(groups), next_token })
 }
 
 fn describe(record: &ResourceRecord) -> LogGroup {

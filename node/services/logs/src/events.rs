@@ -20,9 +20,7 @@ pub(crate) async fn filter_log_events(
 ) -> Result<FilterLogEventsOutput> {
     let (names, prefix) = (&input.log_stream_names, &input.log_stream_name_prefix);
     if names.is_some() && prefix.is_some() {
-        return Err(invalid(
-            "logStreamNames and logStreamNamePrefix exclude each other.",
-        ));
+        return Err(invalid("logStreamNames and logStreamNamePrefix exclude each other."));
     }
     let name = either([&input.log_group_name, &input.log_group_identifier])?;
     let group = group::find(context, name).await?;
@@ -112,19 +110,12 @@ struct Page {
 impl Query<'_> {
     async fn run(&self, context: &Context<'_>, group: &View<Group>) -> Result<Page> {
         let Cursor { is_forward, at } = self.from;
-        let range = if is_forward {
-            at.0..u64::MAX
-        } else {
-            0..at.0.saturating_add(1)
-        };
+        let range = if is_forward { at.0..u64::MAX } else { 0..at.0.saturating_add(1) };
         let mut scan = Scan::start(context, group.partition(0), range, self.times.start).await?;
         let mut page = Page {
             events: Vec::new(),
             next: self.from,
-            previous: Cursor {
-                is_forward: !is_forward,
-                at: at.min((scan.unread.end, 0)),
-            },
+            previous: Cursor { is_forward: !is_forward, at: at.min((scan.unread.end, 0)) },
             is_last: false,
             has_stream: false,
         };
@@ -159,14 +150,7 @@ impl Query<'_> {
                 });
             }
         }
-        page.next.at = (
-            if is_forward {
-                scan.unread.start
-            } else {
-                scan.unread.end
-            },
-            0,
-        );
+        page.next.at = (if is_forward { scan.unread.start } else { scan.unread.end }, 0);
         page.is_last = scan.unread.is_empty();
         Ok(page)
     }
@@ -183,10 +167,7 @@ struct Cursor {
 impl Cursor {
     fn token(self, group: &Group) -> String {
         let direction = if self.is_forward { "f" } else { "b" };
-        format!(
-            "{direction}/{}",
-            group.pages.token(&format!("{}.{}", self.at.0, self.at.1))
-        )
+        format!("{direction}/{}", group.pages.token(&format!("{}.{}", self.at.0, self.at.1)))
     }
 
     /// A token's cursor. Without a token, it is at the end from which the direction leads.
@@ -201,9 +182,6 @@ impl Cursor {
             let (index, number) = position.split_once('.')?;
             Some((index.parse().ok()?, number.parse().ok()?))
         };
-        Ok(Cursor {
-            is_forward: token.starts_with('f'),
-            at: parse().ok_or_else(invalid_token)?,
-        })
+        Ok(Cursor { is_forward: token.starts_with('f'), at: parse().ok_or_else(invalid_token)? })
     }
 }

@@ -57,21 +57,13 @@ impl Resource for Group {
 
     fn parse(record: &ResourceRecord) -> Group {
         let key = record.key.clone().unwrap_or_default();
-        Group {
-            pages: List::of(&[&key.name, &record.created_ms.to_string()]),
-            key,
-        }
+        Group { pages: List::of(&[&key.name, &record.created_ms.to_string()]), key }
     }
 }
 
 pub(crate) fn key(account: &str, region: &str, name: &str) -> ResourceKey {
     let [account, region, name] = [account, region, name].map(str::to_owned);
-    ResourceKey {
-        resource_type: Group::TYPE.into(),
-        account,
-        region,
-        name,
-    }
+    ResourceKey { resource_type: Group::TYPE.into(), account, region, name }
 }
 
 /// The key for an ARN, or for a name in the caller's account.
@@ -98,17 +90,12 @@ pub(crate) fn either(members: [&Option<String>; 2]) -> Result<&str> {
 
 pub(crate) async fn find(request: &Request<'_>, identifier: &str) -> Result<Arc<View<Group>>> {
     request.catch_up().await?;
-    request
-        .resource(&key_of(request, identifier)?)
-        .await?
-        .ok_or_else(|| not_found("group"))
+    request.resource(&key_of(request, identifier)?).await?.ok_or_else(|| not_found("group"))
 }
 
 /// The ARN of a group, or of one of its streams.
 pub(crate) fn arn(key: &ResourceKey, stream: Option<&str>) -> String {
-    let stream = stream
-        .map(|name| format!(":log-stream:{name}"))
-        .unwrap_or_default();
+    let stream = stream.map(|name| format!(":log-stream:{name}")).unwrap_or_default();
     let resource = format!("log-group:{}{stream}", key.name);
     Arn::new("logs", &key.region, &key.account, &resource).to_string()
 }
@@ -121,12 +108,7 @@ pub(crate) fn target(backend: &Backend, key: &ResourceKey, stream: Option<&str>)
 
 pub(crate) fn creation(backend: &Backend, key: ResourceKey) -> CreateResource {
     let replicas = backend.partitions.replicas;
-    CreateResource {
-        key: Some(key),
-        replicas,
-        partitions: 1,
-        ..CreateResource::default()
-    }
+    CreateResource { key: Some(key), replicas, partitions: 1, ..CreateResource::default() }
 }
 
 pub(crate) fn retention_days(record: &ResourceRecord) -> Option<u16> {

@@ -52,10 +52,7 @@ pub struct LogsConfig {
 
 impl Default for LogsConfig {
     fn default() -> LogsConfig {
-        LogsConfig {
-            retention: Duration::from_secs(7 * 24 * 60 * 60),
-            group_bytes_max: 64 << 20,
-        }
+        LogsConfig { retention: Duration::from_secs(7 * 24 * 60 * 60), group_bytes_max: 64 << 20 }
     }
 }
 
@@ -68,10 +65,7 @@ pub struct Logs {
 impl Logs {
     /// Creates the service.
     pub fn new(config: LogsConfig) -> Logs {
-        Logs {
-            config,
-            scans: Semaphore::new(SCANS_MAX),
-        }
+        Logs { config, scans: Semaphore::new(SCANS_MAX) }
     }
 }
 
@@ -101,11 +95,7 @@ impl Service for Logs {
     }
 
     fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
-        page.gauge(
-            &GROUPS,
-            [],
-            backend.catalog.read(|c| c.all(ResourceType::LogGroup).count()),
-        );
+        page.gauge(&GROUPS, [], backend.catalog.read(|c| c.all(ResourceType::LogGroup).count()));
         Box::pin(async {})
     }
 }

@@ -34,11 +34,7 @@ fn check(request: &Request<'_>, group: &str, stream: Option<&str>) -> Result<()>
 }
 
 fn create(request: &Request<'_>, input: &CreateLogGroupInput) -> Result<()> {
-    let target = target(
-        request.backend,
-        &key_of(request, &input.log_group_name)?,
-        Some(""),
-    );
+    let target = target(request.backend, &key_of(request, &input.log_group_name)?, Some(""));
     let keys = request_tags(input.tags.iter().flatten());
     request.authorize(&request.action(), &target, &keys)?;
     match input.tags {

@@ -85,12 +85,7 @@ impl<'a> Scan<'a> {
         if self.bytes - before < READ_BYTES_MAX / 2 {
             self.window = (self.window * 2).min(READ_RECORDS_MAX);
         }
-        self.fetched = found
-            .records
-            .into_iter()
-            .rev()
-            .filter(|one| one.index < end)
-            .collect();
+        self.fetched = found.records.into_iter().rev().filter(|one| one.index < end).collect();
         self.unread.end = from;
         // A recovery leaves a wide gap in the indexes. Bisection finds its start.
         let mut low = start;
@@ -115,10 +110,7 @@ impl<'a> Scan<'a> {
         let Ok(Ok(found)) = self.internal.records(self.shard, read, Duration::ZERO).await else {
             return Err(service_unavailable());
         };
-        let sizes = found
-            .records
-            .iter()
-            .map(|one| one.partition_key.len() + one.data.len());
+        let sizes = found.records.iter().map(|one| one.partition_key.len() + one.data.len());
         self.bytes += sizes.sum::<usize>() as u64;
         Ok(found)
     }

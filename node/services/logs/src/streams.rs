@@ -19,9 +19,7 @@ pub(crate) async fn describe_log_streams(
     let is_by_time = input.order_by == Some(OrderBy::LastEventTime);
     let prefix = input.log_stream_name_prefix.unwrap_or_default();
     if is_by_time && !prefix.is_empty() {
-        return Err(invalid(
-            "Cannot order by LastEventTime with a logStreamNamePrefix.",
-        ));
+        return Err(invalid("Cannot order by LastEventTime with a logStreamNamePrefix."));
     }
     let name = either([&input.log_group_name, &input.log_group_identifier])?;
     let group = group::find(context, name).await?;
@@ -43,20 +41,14 @@ pub(crate) async fn describe_log_streams(
     sorted.sort_by(|(left, _), (right, _)| order(left, right));
     let limit = input.limit.unwrap_or(DESCRIBED_MAX) as usize;
     let (streams, has_more) = page::take(sorted.into_iter(), limit);
-    let next_token = streams
-        .last()
-        .filter(|_| has_more)
-        .map(|(rank, _)| group.pages.token(rank));
+    let next_token = streams.last().filter(|_| has_more).map(|(rank, _)| group.pages.token(rank));
     let streams = streams.into_iter().map(|(_, stream)| LogStream {
         arn: Some(group::arn(&group.key, stream.log_stream_name.as_deref())),
         // AWS has deprecated this member, and always reports 0.
         stored_bytes: Some(0),
         ..stream
     });
-    Ok(DescribeLogStreamsOutput {
-        log_streams: Some(streams.collect()),
-        next_token,
-    })
+    Ok(DescribeLogStreamsOutput { log_streams: Some(streams.collect()), next_token })
 }
 
 /// The times of each stream, by name.

@@ -41,10 +41,7 @@ impl Bucket {
     pub(crate) fn here(catalog: &CatalogView, name: &str) -> Bucket {
         catalog.read(|catalog| {
             let record = catalog.resource(&key(name));
-            Bucket {
-                record: record.cloned(),
-                ..Bucket::summary(name, record)
-            }
+            Bucket { record: record.cloned(), ..Bucket::summary(name, record) }
         })
     }
 
@@ -64,10 +61,7 @@ impl Bucket {
     }
 
     pub(crate) fn tags(&self) -> Tags {
-        self.record
-            .as_ref()
-            .map(|record| record.tags.clone())
-            .unwrap_or_default()
+        self.record.as_ref().map(|record| record.tags.clone()).unwrap_or_default()
     }
 
     /// Fails if the bucket was deleted since it was looked up. A slow upload would otherwise
@@ -77,20 +71,14 @@ impl Bucket {
             let now = catalog.resource(&key(&self.name));
             let created = now.map(|record| record.created_ms);
             Bucket::summary(&self.name, now).owner == self.owner
-                && self
-                    .record
-                    .as_ref()
-                    .is_none_or(|then| created == Some(then.created_ms))
+                && self.record.as_ref().is_none_or(|then| created == Some(then.created_ms))
         });
         is_same.then_some(()).ok_or_else(errors::no_such_bucket)
     }
 
     /// Whether an earlier attempt of this call made the record.
     pub(crate) fn was_created_by(&self, request: &Request<'_>) -> bool {
-        let creator = self
-            .record
-            .as_ref()
-            .and_then(|record| record.attributes.get(CREATOR));
+        let creator = self.record.as_ref().and_then(|record| record.attributes.get(CREATOR));
         creator == Some(&hex::encode(&request.invocation))
     }
 
@@ -117,8 +105,5 @@ impl Bucket {
 }
 
 pub(crate) fn name_taken() -> ApiError {
-    ApiError::new(
-        &errors::BUCKET_ALREADY_EXISTS,
-        "Another account has a bucket of this name.",
-    )
+    ApiError::new(&errors::BUCKET_ALREADY_EXISTS, "Another account has a bucket of this name.")
 }

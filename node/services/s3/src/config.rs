@@ -96,9 +96,7 @@ impl RemoteConfig {
         let text = match credentials_file {
             Some(path) if !path.as_os_str().is_empty() => std::fs::read_to_string(path)
                 .map_err(|error| format!("cannot read --{prefix}-credentials-file: {error}"))?,
-            _ => variables
-                .map(|name| std::env::var(name).unwrap_or_default())
-                .join(":"),
+            _ => variables.map(|name| std::env::var(name).unwrap_or_default()).join(":"),
         };
         let (id, secret) = text.split_once(':').unwrap_or_default();
         let [access_key_id, secret] = [id, secret].map(|part| part.trim().to_owned());

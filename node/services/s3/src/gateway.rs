@@ -114,8 +114,7 @@ impl Gateway {
         let verify = |secret: &str, _| Form::verify(&form, secret);
         let mut request = arrival.authenticate(call, &head, &verify).await?;
         let sizes = form.check_policy(request.backend.env.clock.now().0)?;
-        self.execute(&mut request, &input, Content::File(form, sizes, file))
-            .await
+        self.execute(&mut request, &input, Content::File(form, sizes, file)).await
     }
 
     async fn execute(
@@ -126,12 +125,7 @@ impl Gateway {
     ) -> Reply {
         let bucket = self.authorize(request, input, &mut content).await?;
         let slots = self.slots.take(request, input.operation).await?;
-        let context = Context {
-            request,
-            objects: &self.objects,
-            input,
-            bucket,
-        };
+        let context = Context { request, objects: &self.objects, input, bucket };
         let response = ops::execute(&context, content).await?;
         Ok(response.map(|body| match body {
             // A download keeps its slot until it ends.
@@ -156,28 +150,18 @@ impl Gateway {
                 region: request.call.caller.region.to_string(),
                 record: None,
             },
-            _ => {
-                self.bucket(request, &input.bucket, "x-amz-expected-bucket-owner")
-                    .await?
-            }
+            _ => self.bucket(request, &input.bucket, "x-amz-expected-bucket-owner").await?,
         };
         let source = match &input.source {
-            Some((name, _)) => Some(
-                self.bucket(request, name, "x-amz-source-expected-bucket-owner")
-                    .await?,
-            ),
+            Some((name, _)) => {
+                Some(self.bucket(request, name, "x-amz-source-expected-bucket-owner").await?)
+            }
             None => None,
         };
-        let wanted = Wanted {
-            input,
-            bucket: &bucket,
-            source: source.as_ref(),
-            tags: &content.tags(),
-        };
+        let wanted =
+            Wanted { input, bucket: &bucket, source: source.as_ref(), tags: &content.tags() };
         let Content::Deletions { keys, .. } = content else {
-            request
-                .check_permissions(&|request| wanted.check(request, &input.key))
-                .await?;
+            request.check_permissions(&|request| wanted.check(request, &input.key)).await?;
             return Ok(bucket);
         };
         let mut is_current = false;
@@ -205,21 +189,16 @@ impl Gateway {
     ) -> Result<Bucket, ApiError> {
         let bucket = self.objects.bucket(name).await?;
         match header(&request.head.headers, owner_header) {
-            Some(expected) if expected != bucket.owner => Err(errors::access_denied(
-                "The bucket does not have the expected owner.",
-            )),
+            Some(expected) if expected != bucket.owner => {
+                Err(errors::access_denied("The bucket does not have the expected owner."))
+            }
             _ => Ok(bucket),
         }
     }
 }
 
 fn call(input: &Input, caller: Caller, head: &Parts) -> Call {
-    Call::streamed(
-        service::Operation(input.operation.spec()),
-        caller,
-        FRAMING,
-        &head.headers,
-    )
+    Call::streamed(service::Operation(input.operation.spec()), caller, FRAMING, &head.headers)
 }
 
 /// S3 Control has a further element around its errors.

@@ -91,13 +91,7 @@ impl Objects {
         bucket: &str,
         key: &str,
     ) -> Result<(), ApiError> {
-        check_internal(
-            &self.access,
-            who,
-            "s3:PutObject",
-            &self.bucket(bucket).await?,
-            key,
-        )
+        check_internal(&self.access, who, "s3:PutObject", &self.bucket(bucket).await?, key)
     }
 
     /// Reads a whole object of at most `bytes_max`.
@@ -111,11 +105,7 @@ impl Objects {
         key: &str,
         bytes_max: usize,
     ) -> Result<Bytes, ApiError> {
-        self.open(requester, bucket, key)
-            .await?
-            .into_body()
-            .read(bytes_max)
-            .await
+        self.open(requester, bucket, key).await?.into_body().read(bytes_max).await
     }
 
     /// Starts to read an object of any size.
@@ -134,10 +124,7 @@ impl Objects {
     pub(crate) async fn bucket(&self, name: &str) -> Result<Bucket, ApiError> {
         names::check_bucket(name)?;
         let current = async || {
-            self.catalog
-                .catch_up(self.timeout)
-                .await
-                .map_err(|_| error::service_unavailable())?;
+            self.catalog.catch_up(self.timeout).await.map_err(|_| error::service_unavailable())?;
             Ok::<_, ApiError>(Bucket::here(&self.catalog, name))
         };
         let bucket = current().await?;
@@ -173,14 +160,11 @@ impl Objects {
             }
         }
         if let Some(intent) = intent {
-            let known = objects
-                .into_iter()
-                .zip(&outcomes)
-                .map(|(object, outcome)| Written {
-                    etag: outcome.as_ref().ok().and_then(store::etag),
-                    has_failed: outcome.is_err(),
-                    ..object
-                });
+            let known = objects.into_iter().zip(&outcomes).map(|(object, outcome)| Written {
+                etag: outcome.as_ref().ok().and_then(store::etag),
+                has_failed: outcome.is_err(),
+                ..object
+            });
             let known = known.collect();
             intent.commit(known).await?;
         }
@@ -189,10 +173,7 @@ impl Objects {
 
     /// [`Objects::write`] for one request.
     pub(crate) async fn write_one(&self, cause: Cause<'_>, request: StoreRequest) -> Outcome {
-        self.write(cause, vec![request])
-            .await?
-            .pop()
-            .ok_or_else(error::internal_failure)?
+        self.write(cause, vec![request]).await?.pop().ok_or_else(error::internal_failure)?
     }
 
     /// Writes data of unknown length. Stores need a length, so large data goes in parts.
@@ -204,16 +185,9 @@ impl Objects {
         pieces: BoxStream<'_, Result<Bytes, ApiError>>,
     ) -> Result<ObjectInfo, ApiError> {
         let bucket = &cause.bucket.name;
-        let request = |operation, body| StoreRequest {
-            body,
-            ..StoreRequest::new(operation, bucket, key)
-        };
-        let mut parts = Parts {
-            pieces,
-            rest: Bytes::new(),
-            size: 0,
-            has_ended: false,
-        };
+        let request =
+            |operation, body| StoreRequest { body, ..StoreRequest::new(operation, bucket, key) };
+        let mut parts = Parts { pieces, rest: Bytes::new(), size: 0, has_ended: false };
         let mut part = parts.next().await?;
         cause.bucket.check_exists(&self.catalog)?;
         let response = if parts.has_ended {

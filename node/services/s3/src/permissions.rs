@@ -51,9 +51,7 @@ impl Wanted<'_> {
     fn condition_keys(&self, request: &Request<'_>) -> Result<Keys, ApiError> {
         let input = self.input;
         let mut tags = self.tags.clone();
-        tags.extend(names::pairs(
-            header(&input.headers, "x-amz-tagging").unwrap_or_default(),
-        )?);
+        tags.extend(names::pairs(header(&input.headers, "x-amz-tagging").unwrap_or_default())?);
         let mut keys = request_tags(&tags).with("s3:ResourceAccount", self.bucket.owner.as_str());
         for (name, value) in &tags {
             keys.add(format!("s3:RequestObjectTag/{name}"), value.as_str());
@@ -112,9 +110,7 @@ fn with_unknown(keys: Keys) -> Keys {
         "s3:LocationConstraint",
         "s3:x-amz-content-sha256",
     ];
-    names
-        .into_iter()
-        .fold(keys, |keys, name| keys.with(name, Keys::UNKNOWN))
+    names.into_iter().fold(keys, |keys, name| keys.with(name, Keys::UNKNOWN))
 }
 
 fn target(bucket: &Bucket, key: &str) -> Target {

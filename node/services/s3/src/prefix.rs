@@ -36,9 +36,7 @@ impl PrefixConfig {
         let parts = Vec::from_iter(url.trim_end_matches('/').split('/'));
         let is_plain = |name: &&str| {
             name.starts_with(|c: char| c.is_ascii_alphanumeric())
-                && name
-                    .chars()
-                    .all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
+                && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
         };
         match &parts[..] {
             [scheme @ ("http:" | "https:"), "", host, bucket, prefix @ ..]
@@ -149,9 +147,7 @@ impl PrefixClient {
     /// If the store fails.
     pub async fn list(&self, prefix: &str, after: &str) -> Result<Vec<(String, u64)>, String> {
         let objects = self.page(prefix, after).await?.objects.into_iter();
-        objects
-            .map(|object| Ok((self.listed(&object.key, prefix, after)?, object.size)))
-            .collect()
+        objects.map(|object| Ok((self.listed(&object.key, prefix, after)?, object.size))).collect()
     }
 
     /// Deletes an object, if it exists.
@@ -160,10 +156,7 @@ impl PrefixClient {
     /// If the store fails.
     pub async fn delete(&self, key: &str) -> Result<(), String> {
         let request = self.request(Operation::DeleteObject, key);
-        in_time(0, async {
-            store::found(self.store.call(request).await).map(drop)
-        })
-        .await
+        in_time(0, async { store::found(self.store.call(request).await).map(drop) }).await
     }
 
     async fn page(&self, prefix: &str, after: &str) -> Result<Page, String> {
@@ -186,9 +179,7 @@ impl PrefixClient {
     fn listed(&self, key: &str, prefix: &str, after: &str) -> Result<String, String> {
         let key = key.strip_prefix(&self.prefix);
         let key = key.filter(|key| key.starts_with(prefix) && (after.is_empty() || *key != after));
-        Ok(key
-            .ok_or("the store listed a key that was not asked for")?
-            .to_owned())
+        Ok(key.ok_or("the store listed a key that was not asked for")?.to_owned())
     }
 
     fn request(&self, operation: Operation, key: &str) -> StoreRequest {

@@ -27,10 +27,7 @@ pub(crate) struct Slots {
 
 impl Slots {
     pub(crate) fn new() -> Slots {
-        Slots {
-            all: Arc::new(Semaphore::new(SLOTS)),
-            shares: Mutex::default(),
-        }
+        Slots { all: Arc::new(Semaphore::new(SLOTS)), shares: Mutex::default() }
     }
 
     pub(crate) fn used(&self) -> usize {
@@ -47,11 +44,7 @@ impl Slots {
         let length =
             header(headers, CONTENT_LENGTH).filter(|_| !headers.contains_key("transfer-encoding"));
         let bytes = length.and_then(|bytes| bytes.parse().ok()).unwrap_or(u32::MAX);
-        let count = if is_form {
-            FORM_SLOTS_MAX.min(bytes.div_ceil(1 << 20))
-        } else {
-            1
-        };
+        let count = if is_form { FORM_SLOTS_MAX.min(bytes.div_ceil(1 << 20)) } else { 1 };
         let is_presigned = is_form || !headers.contains_key(AUTHORIZATION);
         let share = self.share(request.requester.identity.principal.arn(), is_presigned);
         let taking = async {

@@ -33,12 +33,7 @@ pub(crate) type Checksums = Arc<OnceLock<HeaderMap>>;
 /// The data of a body. The piece that completes the declared length is withheld until the whole
 /// body is verified. So a store never receives all of a wrong body.
 pub(crate) fn verified(raw: Pieces<'_>, payload: Payload, checksums: Checksums) -> Pieces<'_> {
-    let reader = Reader {
-        raw,
-        input: Bytes::new(),
-        payload: Some(payload),
-        checksums,
-    };
+    let reader = Reader { raw, input: Bytes::new(), payload: Some(payload), checksums };
     stream::try_unfold(reader, Reader::next).boxed()
 }
 
@@ -99,10 +94,7 @@ fn count(piece: &[u8], share: &mut Share<'_>, bytes_max: usize) -> Result<(), Ap
     if share.bytes() + piece.len() > bytes_max {
         return Err(error::request_too_large(bytes_max));
     }
-    share
-        .grow(piece.len())
-        .then_some(())
-        .ok_or_else(errors::slow_down)
+    share.grow(piece.len()).then_some(()).ok_or_else(errors::slow_down)
 }
 
 /// Reads a form up to its file. Returns the fields, the file's name and its data.
@@ -134,11 +126,7 @@ pub(crate) async fn form<'a>(
         if bytes > FIELDS_BYTES_MAX || form.0.len() == FIELDS_MAX {
             return Err(malformed("The fields before the file are too large."));
         }
-        if form
-            .0
-            .insert(name, String::from_utf8_lossy(&value).into_owned())
-            .is_some()
-        {
+        if form.0.insert(name, String::from_utf8_lossy(&value).into_owned()).is_some() {
             return Err(malformed("A field of the form is repeated."));
         }
     }

@@ -73,9 +73,7 @@ impl Inbox {
 
     fn list(&self, to: Option<&str>) -> String {
         let all = self.0.lock();
-        let wanted = all
-            .iter()
-            .filter(|received| to.is_none_or(|to| received.to == to));
+        let wanted = all.iter().filter(|received| to.is_none_or(|to| received.to == to));
         serde_json::json!({ "Messages": wanted.collect::<Vec<_>>() }).to_string()
     }
 }

@@ -72,10 +72,7 @@ pub async fn open_archived(
     let fields = MessageFields::decode(fields).unwrap_or_default();
     match permitted(topic, reader, body).await {
         Some(body) => (Ok(body), attributes_of(&fields.attributes).0),
-        None => (
-            Err("the data protection policy denies the message".to_owned()),
-            Vec::new(),
-        ),
+        None => (Err("the data protection policy denies the message".to_owned()), Vec::new()),
     }
 }
 

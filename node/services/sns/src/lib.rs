@@ -84,12 +84,7 @@ impl Service for Sns {
         if arn.resource.contains('/') {
             return Some(Arc::new(Target::named(arn)));
         }
-        Some(
-            backend
-                .catalog
-                .resource_at::<view::Topic>(arn, arn.resource)?
-                .target(arn),
-        )
+        Some(backend.catalog.resource_at::<view::Topic>(arn, arn.resource)?.target(arn))
     }
 
     fn over_quota(&self, _: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {

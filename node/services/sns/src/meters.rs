@@ -3,10 +3,7 @@
 use api_sns::filter::Unmatched;
 use node_core::meters::{Events, Namespace, Part, Tally};
 
-const SNS: Namespace = Namespace {
-    name: "AWS/SNS",
-    dimension: "TopicName",
-};
+const SNS: Namespace = Namespace { name: "AWS/SNS", dimension: "TopicName" };
 
 /// Records published messages, by their sizes in bytes.
 pub(crate) fn published(events: &mut Events, sizes: Tally) {

@@ -123,9 +123,7 @@ pub(crate) fn check_role(request: &Request<'_>, attributes: &BTreeMap<String, St
 }
 
 fn endpoint_keys(protocol: &str, address: &str) -> Keys {
-    Keys::default()
-        .with("sns:Protocol", protocol)
-        .with("sns:Endpoint", address)
+    Keys::default().with("sns:Protocol", protocol).with("sns:Endpoint", address)
 }
 
 /// A change can widen a filter or replay the archive. So a subscriber in another account must still

@@ -39,10 +39,7 @@ impl Phones {
             return Ok(None);
         };
         let (_, phone) = read(client, group, number).await?;
-        if let Some(TextItemKind::Phone(Phone {
-            opted_out: true, ..
-        })) = phone
-        {
+        if let Some(TextItemKind::Phone(Phone { opted_out: true, .. })) = phone {
             return Ok(Some("the phone number is opted out"));
         }
         let (_, spent) = read(client, group, SPEND).await?;
@@ -69,11 +66,7 @@ impl Phones {
                 Some(TextItemKind::Phone(phone)) => phone,
                 _ => Phone::default(),
             };
-            TextItemKind::Phone(Phone {
-                number: number.to_owned(),
-                opted_out: true,
-                ..before
-            })
+            TextItemKind::Phone(Phone { number: number.to_owned(), opted_out: true, ..before })
         };
         self.change(client, number, change).await
     }
@@ -93,10 +86,7 @@ impl Phones {
                 Some(TextItemKind::Spend(spend)) if spend.month == month => spend.micro_usd,
                 _ => 0,
             };
-            TextItemKind::Spend(Spend {
-                month,
-                micro_usd: before.saturating_add(more),
-            })
+            TextItemKind::Spend(Spend { month, micro_usd: before.saturating_add(more) })
         };
         self.change(client, SPEND, change).await
     }
@@ -108,9 +98,7 @@ impl Phones {
         change: impl Fn(Option<TextItemKind>) -> TextItemKind,
     ) -> Result<(), RouteError> {
         // The group is created before the first message.
-        let group = self
-            .group(client)
-            .ok_or(RouteError::Unavailable(GroupId::CATALOG))?;
+        let group = self.group(client).ok_or(RouteError::Unavailable(GroupId::CATALOG))?;
         for _ in 0..ATTEMPTS_MAX {
             let (version, before) = read(client, group, name).await?;
             let put = put(name, version, change(before));
@@ -133,11 +121,7 @@ async fn read(
     group: GroupId,
     name: &str,
 ) -> Result<(u64, Option<TextItemKind>), RouteError> {
-    let read = ReadItems {
-        key: key(name),
-        max: 1,
-        ..ReadItems::default()
-    };
+    let read = ReadItems { key: key(name), max: 1, ..ReadItems::default() };
     match client.items(group, ItemsOp::Read(read)).await? {
         ItemsAnswer::Found(mut found) => Ok(found.items.pop().map_or((0, None), |item| {
             let kind = kind(&item);
@@ -155,12 +139,7 @@ pub(crate) fn kind(item: &Item) -> Option<TextItemKind> {
 /// The command that writes an item.
 pub(crate) fn put(name: &str, version: u64, kind: TextItemKind) -> PutItem {
     let item = TextItem { kind: Some(kind) };
-    PutItem {
-        key: key(name),
-        value: item.encode_to_vec().into(),
-        version,
-        ..PutItem::default()
-    }
+    PutItem { key: key(name), value: item.encode_to_vec().into(), version, ..PutItem::default() }
 }
 
 /// Derives an item's key from its name.

@@ -24,29 +24,17 @@ pub(crate) async fn accept(
         name: to.resource.to_owned(),
         ..ResourceKey::default()
     };
-    let queue = backend
-        .catalog
-        .resource::<Queue>(&key, backend.limits.timeout)
-        .await;
+    let queue = backend.catalog.resource::<Queue>(&key, backend.limits.timeout).await;
     let queue = queue.map_err(|_| TransferError::Unavailable)?;
-    let queue = queue
-        .filter(|queue| !queue.settings.fifo)
-        .ok_or(TransferError::Missing)?;
+    let queue = queue.filter(|queue| !queue.settings.fifo).ok_or(TransferError::Missing)?;
     let checked =
-        backend
-            .access
-            .check(sender, "sqs:SendMessage", &queue.target(to), &Keys::default());
+        backend.access.check(sender, "sqs:SendMessage", &queue.target(to), &Keys::default());
     checked.map_err(|_| TransferError::Denied)?;
-    let key = backend
-        .sealer
-        .key(queue.encryption.as_ref(), Some(sender))
-        .await?;
+    let key = backend.sealer.key(queue.encryption.as_ref(), Some(sender)).await?;
     let fits = |message: &&Numbered| message.body.len() <= queue.settings.message_bytes_max;
     let incoming = |message: &Numbered| Incoming {
         number: message.number,
-        body: key
-            .as_ref()
-            .map_or_else(|| message.body.clone(), |key| key.seal(&message.body)),
+        body: key.as_ref().map_or_else(|| message.body.clone(), |key| key.seal(&message.body)),
         attributes: attributes(&transfer, message).encode_to_vec().into(),
         delay_ms: queue.settings.delay_ms,
         made_new: true,
@@ -56,11 +44,8 @@ pub(crate) async fn accept(
     let messages: Vec<Incoming> = transfer.messages.iter().filter(fits).map(incoming).collect();
     let rejected = transfer.messages.len() - messages.len();
     if !messages.is_empty() {
-        let accept = Accept {
-            origin: transfer.origin,
-            ended_before: transfer.ended_before,
-            messages,
-        };
+        let accept =
+            Accept { origin: transfer.origin, ended_before: transfer.ended_before, messages };
         let group = queue.partition(transfer.partition).group;
         backend.internal().queue(group, QueueOp::Accept(accept)).await?;
         let sizes = transfer.messages.iter().filter(fits).map(|m| m.body.len() as u64);

@@ -54,11 +54,7 @@ pub struct Receiving(Arc<Mutex<Activity>>);
 impl Consumers {
     /// Starts without any activity.
     pub(crate) fn new(catalog: Arc<CatalogView>) -> Consumers {
-        Consumers {
-            since: Instant::now(),
-            catalog,
-            queues: RwLock::default(),
-        }
+        Consumers { since: Instant::now(), catalog, queues: RwLock::default() }
     }
 
     /// Notes the start of a receive.
@@ -97,9 +93,7 @@ impl Consumers {
         }
         let mut queues = self.queues.write();
         if queues.all.len() >= SWEPT_MIN.max(2 * queues.after_sweep) {
-            queues
-                .all
-                .retain(|id, _| !self.catalog.read(|c| c.was_deleted(*id)));
+            queues.all.retain(|id, _| !self.catalog.read(|c| c.was_deleted(*id)));
             queues.after_sweep = queues.all.len();
         }
         queues.all.entry(group).or_default().clone()

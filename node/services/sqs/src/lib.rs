@@ -90,12 +90,7 @@ impl Service for Sqs {
     }
 
     fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
-        Some(
-            backend
-                .catalog
-                .resource_at::<Queue>(arn, arn.resource)?
-                .target(arn),
-        )
+        Some(backend.catalog.resource_at::<Queue>(arn, arn.resource)?.target(arn))
     }
 
     fn over_quota(&self, _: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {
@@ -128,10 +123,7 @@ impl Service for Sqs {
             internal: backend.internal(),
             groups: backend.groups.clone(),
             partitions: backend.partitions,
-            service: GrowingQueues {
-                internal: backend.internal(),
-                grown: self.grown.clone(),
-            },
+            service: GrowingQueues { internal: backend.internal(), grown: self.grown.clone() },
         });
         workers.add(MoveTaskRunner {
             internal: backend.internal(),

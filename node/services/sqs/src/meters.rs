@@ -4,10 +4,7 @@ use node_core::meters::{Meters, Namespace, Part, Tally};
 
 use crate::view::QueueView;
 
-pub(crate) const SQS: Namespace = Namespace {
-    name: "AWS/SQS",
-    dimension: "QueueName",
-};
+pub(crate) const SQS: Namespace = Namespace { name: "AWS/SQS", dimension: "QueueName" };
 
 /// Records messages that were added to a queue, by their sizes in bytes.
 pub fn sent(meters: &Meters, queue: &QueueView, sizes: Option<Tally>) {
@@ -34,7 +31,5 @@ pub(crate) fn deleted(meters: &Meters, queue: &QueueView, messages: usize) {
 }
 
 fn count(meters: &Meters, queue: &QueueView, name: &'static str, count: usize) {
-    meters.record(queue.record.key.as_ref(), |events| {
-        events.add(SQS.count(name), count as u64)
-    });
+    meters.record(queue.record.key.as_ref(), |events| events.add(SQS.count(name), count as u64));
 }

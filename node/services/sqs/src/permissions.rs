@@ -64,10 +64,7 @@ fn shared(request: &Request<'_>, action: &str, queue: Arn<'_>) -> Checked {
 }
 
 fn is_encrypted(request: &Request<'_>, queue: Arn<'_>) -> bool {
-    let view = request
-        .backend
-        .catalog
-        .resource_at::<Queue>(queue, queue.resource);
+    let view = request.backend.catalog.resource_at::<Queue>(queue, queue.resource);
     view.is_some_and(|view| {
         let value = |name| view.record.attributes.get(name).map_or("", String::as_str);
         value("SqsManagedSseEnabled") == "true" || !value("KmsMasterKeyId").is_empty()
@@ -79,11 +76,9 @@ fn owner_only(request: &Request<'_>, input: &impl Input, keys: &Keys) -> Checked
     let action = action(request);
     request.authorize_input(&action, input, keys)?;
     match input.resource(&request.call.caller) {
-        Some(queue) if Some(queue.account) != request.requester.account() => request.deny(
-            &action,
-            &queue.to_string(),
-            "because only the queue's account may do so",
-        ),
+        Some(queue) if Some(queue.account) != request.requester.account() => {
+            request.deny(&action, &queue.to_string(), "because only the queue's account may do so")
+        }
         _ => Ok(()),
     }
 }
@@ -107,9 +102,7 @@ fn queue_url(request: &Request<'_>, input: &get_queue_url::Input) -> Checked {
 fn move_task(request: &Request<'_>, input: &impl Input, on_source: &[&str]) -> Checked {
     let keys = Keys::default();
     owner_only(request, input, &keys)?;
-    on_source
-        .iter()
-        .try_for_each(|action| request.authorize_input(action, input, &keys))
+    on_source.iter().try_for_each(|action| request.authorize_input(action, input, &keys))
 }
 
 fn start_move(request: &Request<'_>, input: &start_message_move_task::Input) -> Checked {
@@ -120,19 +113,7 @@ fn start_move(request: &Request<'_>, input: &start_message_move_task::Input) -> 
     // Each message returns to the queue that it came from.
     let source = &input.source.0;
     let names: Vec<String> = request.backend.catalog.read(|catalog| {
-        catalog
-            .dead_letter_sources(&key_of(source), None)
-            .map(str::to_owned)
-            .collect()
+        catalog.dead_letter_sources(&key_of(source), None).map(str::to_owned).collect()
     });
-    names.iter().try_for_each(|resource| {
-        shared(
-            request,
-            SEND,
-            Arn {
-                resource,
-                ..source.arn()
-            },
-        )
-    })
+    names.iter().try_for_each(|resource| shared(request, SEND, Arn { resource, ..source.arn() }))
 }

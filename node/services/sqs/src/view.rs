@@ -45,14 +45,9 @@ impl Resource for Queue {
 }
 
 fn encryption(record: &ResourceRecord) -> Option<Encryption> {
-    let key_id = record
-        .attributes
-        .get("KmsMasterKeyId")
-        .filter(|id| !id.is_empty())?;
+    let key_id = record.attributes.get("KmsMasterKeyId").filter(|id| !id.is_empty())?;
     let reuse = record.attributes.get("KmsDataKeyReusePeriodSeconds");
-    let reuse = reuse
-        .and_then(|seconds| seconds.parse().ok())
-        .map(Duration::from_secs);
+    let reuse = reuse.and_then(|seconds| seconds.parse().ok()).map(Duration::from_secs);
     Some(Encryption::new(key_id, of_queue(record.key.as_ref()?), reuse))
 }
 
@@ -105,10 +100,8 @@ pub fn first_sequence_number(record: &ResourceRecord) -> SequenceNumber {
 pub fn configure_if_newer(machine: &Machine, configure: Configure) -> Option<Bytes> {
     let is_newer = configure.version > machine.as_queue()?.config_version();
     is_newer.then(|| {
-        let command = QueueCommand {
-            invocation: Bytes::new(),
-            op: Some(QueueOp::Configure(configure)),
-        };
+        let command =
+            QueueCommand { invocation: Bytes::new(), op: Some(QueueOp::Configure(configure)) };
         command.encode_to_vec().into()
     })
 }

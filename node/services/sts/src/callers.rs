@@ -91,20 +91,12 @@ fn own_session(context: &Context<'_>, seconds: Option<u32>) -> Result<(Session, 
     let seconds = seconds.unwrap_or(USER_SECONDS_DEFAULT);
     let (account, subject, seconds) = match context.requester.identity.principal.clone() {
         Principal::Root { account, .. } => (account, Subject::Root, seconds.min(HOUR_SECONDS)),
-        Principal::User {
-            account, name, id, ..
-        } => (account, Subject::User { name, id }, seconds),
+        Principal::User { account, name, id, .. } => (account, Subject::User { name, id }, seconds),
         _ => {
             let operation = context.call.operation.0.name;
-            return Err(access_denied(format!(
-                "Cannot call {operation} with session credentials"
-            )));
+            return Err(access_denied(format!("Cannot call {operation} with session credentials")));
         }
     };
-    let session = Session {
-        account,
-        subject,
-        ..Session::default()
-    };
+    let session = Session { account, subject, ..Session::default() };
     Ok((session, seconds))
 }

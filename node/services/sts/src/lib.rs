@@ -25,9 +25,7 @@ pub struct Sts {
 impl Sts {
     /// Creates the service. It contacts a provider only when a token needs it.
     pub fn new(backend: &Backend, config: &StsConfig) -> Sts {
-        Sts {
-            providers: Providers::new(backend.env.net.clone(), config.clone()),
-        }
+        Sts { providers: Providers::new(backend.env.net.clone(), config.clone()) }
     }
 }
 

@@ -39,9 +39,7 @@ pub(crate) fn may_assume(
         keys.add("sts:ExternalId", id);
     }
     let target = role_target(&input.role_arn, role);
-    actions
-        .iter()
-        .try_for_each(|action| context.authorize(action, &target, &keys))
+    actions.iter().try_for_each(|action| context.authorize(action, &target, &keys))
 }
 
 fn may_federate(context: &Context<'_>, input: &GetFederationTokenInput) -> Result {
@@ -49,20 +47,14 @@ fn may_federate(context: &Context<'_>, input: &GetFederationTokenInput) -> Resul
     only_with(context, &[LongTerm], &target.arn)?;
     let attributes = Attributes::new(input.tags.as_deref().unwrap_or_default(), &[], None)?;
     let (actions, keys) = needed(context, &attributes);
-    actions
-        .iter()
-        .try_for_each(|action| context.authorize(action, &target, &keys))
+    actions.iter().try_for_each(|action| context.authorize(action, &target, &keys))
 }
 
 fn only_with(context: &Context<'_>, kinds: &[CredentialsKind], resource: &str) -> Result {
     if kinds.contains(&context.requester.kind) {
         return Ok(());
     }
-    context.deny(
-        &context.action(),
-        resource,
-        "because these session credentials cannot call it",
-    )
+    context.deny(&context.action(), resource, "because these session credentials cannot call it")
 }
 
 /// The actions that a session with these attributes needs, and their condition keys.
@@ -84,24 +76,17 @@ pub(crate) fn needed(context: &Context<'_>, attributes: &Attributes) -> (Vec<Str
 pub(crate) fn find_role(context: &Context<'_>, arn: &str) -> Option<Entity<'static>> {
     let account = Arn::parse(arn)?.account;
     context.backend.catalog.read(|catalog| {
-        Directory::new(catalog, account)
-            .by_arn(Kind::Role, arn)
-            .map(Entity::into_owned)
+        Directory::new(catalog, account).by_arn(Kind::Role, arn).map(Entity::into_owned)
     })
 }
 
 /// A missing role trusts nobody, so its denial does not reveal that it is missing.
 pub(crate) fn role_target(arn: &str, role: Option<&Entity<'_>>) -> Target {
     let mut target = role.map_or_else(|| Target::named(arn), Entity::target);
-    target
-        .policy
-        .get_or_insert_with(|| Arc::new(Policy::stored(arn, "", PolicyKind::Trust)));
+    target.policy.get_or_insert_with(|| Arc::new(Policy::stored(arn, "", PolicyKind::Trust)));
     target
 }
 
 pub(crate) fn federated_user_arn(context: &Context<'_>, name: &str) -> String {
-    format!(
-        "arn:aws:sts::{}:federated-user/{name}",
-        context.call.caller.account
-    )
+    format!("arn:aws:sts::{}:federated-user/{name}", context.call.caller.account)
 }

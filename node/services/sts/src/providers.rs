@@ -74,22 +74,15 @@ struct Issuer {
 
 impl Issuer {
     fn latest(&self) -> Fetched {
-        self.fetch
-            .peek()
-            .cloned()
-            .flatten()
-            .or_else(|| self.earlier.clone())
+        self.fetch.peek().cloned().flatten().or_else(|| self.earlier.clone())
     }
 
     fn keys_younger_than(&self, age: Duration) -> Option<Arc<KeySet>> {
-        self.latest()
-            .filter(|(_, at)| at.elapsed() < age)
-            .map(|(keys, _)| keys)
+        self.latest().filter(|(_, at)| at.elapsed() < age).map(|(keys, _)| keys)
     }
 
     fn has_fresh(&self, key_id: Option<&str>) -> bool {
-        self.keys_younger_than(FRESH_FOR)
-            .is_some_and(|keys| keys.has(key_id))
+        self.keys_younger_than(FRESH_FOR).is_some_and(|keys| keys.has(key_id))
     }
 
     fn may_fetch(&self) -> bool {
@@ -132,11 +125,8 @@ impl Providers {
             Some(known) if known.has_fresh(key_id) || !known.may_fetch() => return known.clone(),
             known => known.and_then(Issuer::latest),
         };
-        let issuer = Issuer {
-            fetch: self.start_fetch(url.to_owned()),
-            started: Instant::now(),
-            earlier,
-        };
+        let issuer =
+            Issuer { fetch: self.start_fetch(url.to_owned()), started: Instant::now(), earlier };
         issuers.insert(url.to_owned(), issuer.clone());
         if issuers.len() > ISSUERS_MAX {
             let oldest = issuers.values().map(|known| known.started).min();
@@ -146,10 +136,7 @@ impl Providers {
     }
 
     fn start_fetch(&self, issuer: String) -> Shared<BoxFuture<'static, Fetched>> {
-        let private = self
-            .private_issuer
-            .clone()
-            .filter(|private| private.url == issuer);
+        let private = self.private_issuer.clone().filter(|private| private.url == issuer);
         let (net, client) = (self.net.clone(), self.client.clone());
         let fetch = async move {
             let fetched = timeout(FETCH_TIMEOUT, async {
@@ -157,10 +144,7 @@ impl Providers {
                     Some(private) => {
                         tokio::task::spawn_blocking(move || private.open(net)).await??
                     }
-                    None => Source {
-                        client,
-                        token: None,
-                    },
+                    None => Source { client, token: None },
                 };
                 source.key_set(&issuer).await
             });
@@ -199,10 +183,7 @@ struct Source {
 
 impl Source {
     async fn key_set(&self, issuer: &str) -> anyhow::Result<KeySet> {
-        let document = self
-            .get(&discovery_url(issuer))
-            .await
-            .context("discovery failed")?;
+        let document = self.get(&discovery_url(issuer)).await.context("discovery failed")?;
         let url = key_set_url(issuer, &document);
         let url = url.context("the discovery document lacks this issuer or an HTTPS jwks_uri")?;
         let document = self.get(&url).await.context("cannot read jwks_uri")?;

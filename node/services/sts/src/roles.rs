@@ -33,9 +33,7 @@ pub(crate) async fn assume_role(
         role.ok_or_else(|| access_denied(format!("The role {} does not exist.", input.role_arn)))?;
     let seconds = duration(&role, input.duration_seconds)?;
     if context.requester.kind == CredentialsKind::AssumedRole && seconds > HOUR_SECONDS {
-        return Err(too_long(
-            "1 hour session limit for roles assumed by role chaining",
-        ));
+        return Err(too_long("1 hour session limit for roles assumed by role chaining"));
     }
     let options = Options {
         seconds,
@@ -103,9 +101,7 @@ async fn verify(
     let issuer = token.issuer();
     let provider = context.backend.catalog.read(|catalog| {
         let directory = Directory::new(catalog, account_of(&input.role_arn));
-        directory
-            .find(Kind::Provider, issuer.strip_prefix("https://")?)
-            .map(Entity::into_owned)
+        directory.find(Kind::Provider, issuer.strip_prefix("https://")?).map(Entity::into_owned)
     });
     let provider = provider.ok_or_else(|| {
         let message = format!("No OpenIDConnect provider found in your account for {issuer}");
@@ -129,9 +125,7 @@ fn trusting_role(
         keys.add(name, value);
     }
     let provider = provider.arn().to_owned();
-    let who = context
-        .requester
-        .with_identity(Identity::new(Principal::Federated { provider }));
+    let who = context.requester.with_identity(Identity::new(Principal::Federated { provider }));
     let role = find_role(context, &input.role_arn);
     let target = role_target(&input.role_arn, role.as_ref());
     context.name_resource(&target.arn);
@@ -179,8 +173,5 @@ fn duration(role: &Entity<'_>, seconds: Option<u32>) -> Result<u32> {
 }
 
 fn too_long(limit: &str) -> ApiError {
-    ApiError::new(
-        &specs::VALIDATION,
-        format!("The requested DurationSeconds exceeds the {limit}."),
-    )
+    ApiError::new(&specs::VALIDATION, format!("The requested DurationSeconds exceeds the {limit}."))
 }

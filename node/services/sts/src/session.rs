@@ -39,31 +39,14 @@ pub(crate) async fn start(
     mut session: Session,
     options: Options,
 ) -> Result<Started> {
-    unsupported(
-        "MinimumSessionTokenSize",
-        options.token_bytes_min.filter(|bytes| *bytes > 0),
-    )?;
-    let Attributes {
-        tags,
-        transitive_keys,
-        source_identity,
-    } = options.attributes;
+    unsupported("MinimumSessionTokenSize", options.token_bytes_min.filter(|bytes| *bytes > 0))?;
+    let Attributes { tags, transitive_keys, source_identity } = options.attributes;
     session.tags = tags;
-    session.keys.extend(
-        transitive_keys
-            .into_iter()
-            .map(|key| (TRANSITIVE_KEYS.to_owned(), key)),
-    );
-    session
-        .keys
-        .extend(source_identity.map(|name| (SOURCE_IDENTITY.to_owned(), name)));
+    session.keys.extend(transitive_keys.into_iter().map(|key| (TRANSITIVE_KEYS.to_owned(), key)));
+    session.keys.extend(source_identity.map(|name| (SOURCE_IDENTITY.to_owned(), name)));
     session.policy = options.policy;
-    session.policy_arns = options
-        .policy_arns
-        .into_iter()
-        .flatten()
-        .map(|policy| policy.arn)
-        .collect();
+    session.policy_arns =
+        options.policy_arns.into_iter().flatten().map(|policy| policy.arn).collect();
     session.issued_ms = now_ms(context)? / 1000 * 1000;
     session.expires_ms = session.issued_ms + u64::from(options.seconds) * 1000;
     let percent = session.packed_percent();
@@ -96,15 +79,10 @@ fn check_policies(context: &Context<'_>, session: &Session) -> Result {
     }
     let missing = context.backend.catalog.read(|catalog| {
         let directory = Directory::new(catalog, &session.account);
-        session
-            .policy_arns
-            .iter()
-            .find(|arn| directory.by_arn(Kind::Policy, arn).is_none())
+        session.policy_arns.iter().find(|arn| directory.by_arn(Kind::Policy, arn).is_none())
     });
     match missing {
-        Some(arn) => Err(malformed(format!(
-            "Policy {arn} does not exist or is not attachable."
-        ))),
+        Some(arn) => Err(malformed(format!("Policy {arn} does not exist or is not attachable."))),
         None => Ok(()),
     }
 }
@@ -140,22 +118,15 @@ pub(crate) async fn catch_up(context: &Context<'_>) -> Result {
 
 /// Fails while the node does not know the time.
 pub(crate) fn now_ms(context: &Context<'_>) -> Result<u64> {
-    Ok(context
-        .backend
-        .env
-        .clock
-        .stamp()
-        .ok_or_else(service_unavailable)?
-        .0)
+    Ok(context.backend.env.clock.stamp().ok_or_else(service_unavailable)?.0)
 }
 
 /// Rejects an option if the request has it.
 pub(crate) fn unsupported<T>(name: &str, value: Option<T>) -> Result {
     match value {
-        Some(_) => Err(ApiError::new(
-            &specs::VALIDATION,
-            format!("Millrace does not support {name}."),
-        )),
+        Some(_) => {
+            Err(ApiError::new(&specs::VALIDATION, format!("Millrace does not support {name}.")))
+        }
         None => Ok(()),
     }
 }

@@ -47,10 +47,7 @@ pub(crate) async fn create_stream(
         ..Settings::default()
     };
     // The key cannot be changed later. Its policy applies to producers and readers.
-    let encryption = input
-        .kms_key_id
-        .as_ref()
-        .map(|id| Encryption::new(id, stream.arn(), None));
+    let encryption = input.kms_key_id.as_ref().map(|id| Encryption::new(id, stream.arn(), None));
     let key = context.backend.sealer.key(encryption.as_ref(), None).await;
     key.map_err(|error| KEY_ERRORS.of(&error))?;
     let command = CreateResource {
@@ -69,9 +66,7 @@ pub(crate) async fn create_stream(
     };
     let (invocation, missing) = (context.invocation.clone(), errors::stream_not_found);
     let record = create_once_free(context, invocation, command, exists, missing).await?;
-    Ok(CreateStreamOutput {
-        stream_arn: Some(Settings::parse(&record).arn),
-    })
+    Ok(CreateStreamOutput { stream_arn: Some(Settings::parse(&record).arn) })
 }
 
 pub(crate) async fn describe_stream(
@@ -79,36 +74,26 @@ pub(crate) async fn describe_stream(
     input: DescribeStreamInput,
 ) -> Result<DescribeStreamOutput> {
     let stream = streams::current(context, &input).await?;
-    Ok(DescribeStreamOutput {
-        stream_info: Some(describe(&stream.record)),
-    })
+    Ok(DescribeStreamOutput { stream_info: Some(describe(&stream.record)) })
 }
 
 pub(crate) async fn list_streams(
     context: &Context<'_>,
     input: ListStreamsInput,
 ) -> Result<ListStreamsOutput> {
-    let prefix = input
-        .stream_name_condition
-        .and_then(|condition| condition.comparison_value);
+    let prefix = input.stream_name_condition.and_then(|condition| condition.comparison_value);
     let first = StreamRef::of(context, &(prefix.as_deref().or(Some("")), None))?.key;
     let list = List::of(&[SERVICE.signing_name, &first.account, &first.region, &first.name]);
     // The model allows only the standard alphabet of base64.
     let token = input.next_token.filter(|token| !token.is_empty());
     let after = token.map(|token| list.open(&token.replace('+', "-").replace('/', "_")));
     let after = after.transpose().map_err(|_| invalid_token())?;
-    let size = input
-        .max_results
-        .map_or(usize::MAX, |size| size as usize)
-        .min(PAGE_STREAMS_MAX);
+    let size = input.max_results.map_or(usize::MAX, |size| size as usize).min(PAGE_STREAMS_MAX);
     context.catch_up().await?;
     let (streams, has_more) = context.backend.catalog.read(|catalog| {
         page::take(catalog.resources(&first, after.as_deref()).map(describe), size)
     });
-    let last = streams
-        .last()
-        .filter(|_| has_more)
-        .and_then(|last| last.stream_name.as_ref());
+    let last = streams.last().filter(|_| has_more).and_then(|last| last.stream_name.as_ref());
     Ok(ListStreamsOutput {
         next_token: last.map(|name| list.token(name).replace('-', "+").replace('_', "/")),
         stream_info_list: Some(streams),
@@ -120,9 +105,7 @@ pub(crate) async fn get_data_endpoint(
     input: GetDataEndpointInput,
 ) -> Result<GetDataEndpointOutput> {
     streams::find(context, &input).await?;
-    Ok(GetDataEndpointOutput {
-        data_endpoint: Some(streams::endpoint(context)?),
-    })
+    Ok(GetDataEndpointOutput { data_endpoint: Some(streams::endpoint(context)?) })
 }
 
 pub(crate) async fn update_stream(
@@ -144,12 +127,7 @@ pub(crate) async fn update_data_retention(
     context: &Context<'_>,
     input: UpdateDataRetentionInput,
 ) -> Result<UpdateDataRetentionOutput> {
-    let now = context
-        .backend
-        .env
-        .clock
-        .stamp()
-        .ok_or_else(service_unavailable)?;
+    let now = context.backend.env.clock.stamp().ok_or_else(service_unavailable)?;
     let hours = i64::from(input.data_retention_change_in_hours);
     let hours = match input.operation {
         UpdateDataRetentionOperation::IncreaseDataRetention => hours,
@@ -159,9 +137,7 @@ pub(crate) async fn update_data_retention(
         check_version(settings, &input.current_version)?;
         settings.version = new_version(context);
         // A parked group has not removed its expired fragments. They must not come back.
-        let oldest = now
-            .0
-            .saturating_sub(u64::from(settings.retention_hours) * HOUR_MS);
+        let oldest = now.0.saturating_sub(u64::from(settings.retention_hours) * HOUR_MS);
         if !context.backend.env.clock.is_held() {
             settings.kept_since_ms = settings.kept_since_ms.max(oldest);
         }
@@ -170,9 +146,7 @@ pub(crate) async fn update_data_retention(
     };
     streams::edit(context, &input, &change).await?;
     let stream = streams::find(context, &input).await?;
-    Store::new(context.backend, &stream, None)
-        .configure(&stream)
-        .await?;
+    Store::new(context.backend, &stream, None).configure(&stream).await?;
     Ok(UpdateDataRetentionOutput {})
 }
 
@@ -182,11 +156,7 @@ pub(crate) async fn delete_stream(
 ) -> Result<DeleteStreamOutput> {
     let stream = streams::current(context, &input).await;
     // An earlier attempt may have deleted it.
-    if context
-        .backend
-        .catalog
-        .read(|c| c.transaction_result(&context.invocation).is_some())
-    {
+    if context.backend.catalog.read(|c| c.transaction_result(&context.invocation).is_some()) {
         return Ok(DeleteStreamOutput {});
     }
     let stream = stream?;
@@ -209,11 +179,7 @@ pub(crate) async fn tag_stream(
 ) -> Result<TagStreamOutput> {
     let key = streams::current(context, &input).await?.record.key.clone();
     let tags = tags::check(TAG_RULES, input.tags, "")?;
-    let tag = TagResource {
-        key,
-        tags,
-        tags_max: TAGS_MAX,
-    };
+    let tag = TagResource { key, tags, tags_max: TAGS_MAX };
     execute(context, CatalogOp::TagResource(tag)).await?;
     Ok(TagStreamOutput {})
 }
@@ -237,10 +203,7 @@ pub(crate) async fn list_tags_for_stream(
         return Err(invalid_token());
     }
     let stream = streams::current(context, &input).await?;
-    Ok(ListTagsForStreamOutput {
-        next_token: None,
-        tags: Some(stream.record.tags.clone()),
-    })
+    Ok(ListTagsForStreamOutput { next_token: None, tags: Some(stream.record.tags.clone()) })
 }
 
 fn describe(record: &ResourceRecord) -> StreamInfo {
@@ -288,9 +251,7 @@ fn check_version(settings: &Settings, given: &str) -> Result<()> {
 }
 
 fn retention(hours: i64) -> Result<u32> {
-    let valid = u32::try_from(hours)
-        .ok()
-        .filter(|hours| *hours <= RETENTION_HOURS_MAX);
+    let valid = u32::try_from(hours).ok().filter(|hours| *hours <= RETENTION_HOURS_MAX);
     valid.ok_or_else(|| {
         errors::invalid(format!(
             "The retention must be from 0 to {RETENTION_HOURS_MAX} hours, but would be {hours}."

@@ -92,11 +92,7 @@ impl Service for Video {
 
     fn collect<'a>(&'a self, _: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
         self.notifications.collect(page);
-        page.gauge(
-            &metrics::READERS,
-            [],
-            read::READERS_MAX - self.readers.available_permits(),
-        );
+        page.gauge(&metrics::READERS, [], read::READERS_MAX - self.readers.available_permits());
         self.connections.collect(page);
         Box::pin(async {})
     }

@@ -3,10 +3,7 @@
 use node_core::meters::Namespace;
 
 /// The service's namespace in CloudWatch.
-pub(crate) const VIDEO: Namespace = Namespace {
-    name: "AWS/KinesisVideo",
-    dimension: "StreamName",
-};
+pub(crate) const VIDEO: Namespace = Namespace { name: "AWS/KinesisVideo", dimension: "StreamName" };
 
 node_core::declare_metrics! {
     /// The metrics about video streams.

@@ -66,9 +66,5 @@ fn authorize(
     keys: &Keys,
 ) -> Result<()> {
     let arn = StreamRef::of(request, input)?.arn();
-    request.authorize_arn(
-        action,
-        Arn::parse(&arn).ok_or_else(errors::stream_not_found)?,
-        keys,
-    )
+    request.authorize_arn(action, Arn::parse(&arn).ok_or_else(errors::stream_not_found)?, keys)
 }

@@ -101,9 +101,7 @@ impl Settings {
             ("Topic", self.topic_arn.clone()),
             ("Notifies", self.notifies.then(|| "true".to_owned())),
         ];
-        all.into_iter()
-            .filter_map(|(name, value)| Some((name.to_owned(), value?)))
-            .collect()
+        all.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?))).collect()
     }
 }
 
@@ -125,17 +123,14 @@ impl<'a> StreamRef<'a> {
                 .filter(|arn| arn.region == region)
                 .and_then(StreamRef::at)
                 .ok_or_else(errors::stream_not_found),
-            _ => Err(errors::invalid(
-                "Exactly one of StreamName and StreamARN must be provided.",
-            )),
+            _ => Err(errors::invalid("Exactly one of StreamName and StreamARN must be provided.")),
         }
     }
 
     pub(crate) fn at(arn: Arn<'a>) -> Option<StreamRef<'a>> {
         let (name, created) = arn.resource.strip_prefix("stream/")?.split_once('/')?;
         let own = Arn::new(SERVICE.signing_name, arn.region, arn.account, arn.resource);
-        own.is_named_by(arn)
-            .then(|| StreamRef::new(arn.account, arn.region, name, created))
+        own.is_named_by(arn).then(|| StreamRef::new(arn.account, arn.region, name, created))
     }
 
     fn new(account: &str, region: &str, name: &str, created: &'a str) -> StreamRef<'a> {
@@ -163,15 +158,10 @@ impl<'a> StreamRef<'a> {
         let mut found = found.map_err(|_| service_unavailable())?;
         if found.as_ref().is_some_and(|stream| !self.means(stream)) {
             // This node may have missed that the stream was deleted and created again.
-            catalog
-                .catch_up(timeout)
-                .await
-                .map_err(|_| service_unavailable())?;
+            catalog.catch_up(timeout).await.map_err(|_| service_unavailable())?;
             found = catalog.resource_here(&self.key);
         }
-        found
-            .filter(|stream| self.means(stream))
-            .ok_or_else(errors::stream_not_found)
+        found.filter(|stream| self.means(stream)).ok_or_else(errors::stream_not_found)
     }
 }
 

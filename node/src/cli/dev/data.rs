@@ -31,12 +31,8 @@ impl DataDir {
             is_temporary: given.is_none(),
         };
         let path = data.path.display();
-        ensure!(
-            !data.has("node.json"),
-            "{path} belongs to a server: run `millrace server`"
-        );
-        data.prepare()
-            .with_context(|| format!("cannot write to {path}"))?;
+        ensure!(!data.has("node.json"), "{path} belongs to a server: run `millrace server`");
+        data.prepare().with_context(|| format!("cannot write to {path}"))?;
         Ok(data)
     }
 

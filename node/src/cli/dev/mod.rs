@@ -66,10 +66,7 @@ async fn live(
     let init = dev.init.as_deref().map(Declarations::read).transpose()?;
     let (net, listeners) =
         ports::Reserved::bind_all(env.net.clone(), dev.listen.0, dev.port()).await?;
-    let env = Env {
-        net: Arc::new(net),
-        ..env
-    };
+    let env = Env { net: Arc::new(net), ..env };
     let directory = dev.data_dir.as_deref().unwrap_or(Path::new("millrace-dev"));
     let data = DataDir::open((!dev.ephemeral).then_some(directory), &env)?;
     tracing::info!(data = %data.path.display(), "starting three nodes");
@@ -82,10 +79,7 @@ async fn live(
         orders: sender,
         state: Default::default(),
     });
-    let closing = Stop {
-        drain: stop.clone(),
-        end: CancellationToken::new(),
-    };
+    let closing = Stop { drain: stop.clone(), end: CancellationToken::new() };
     let _close_with_this_function = closing.end.clone().drop_guard();
     for (index, listener) in listeners {
         let port = Port::new(Acceptor::new(listener, limits.connections), Some(tls.clone()));
@@ -93,16 +87,7 @@ async fn live(
         let answer = move |request| routes.clone().answer(index, request).boxed();
         tokio::spawn(relay::serve(port, closing.clone(), Arc::new(answer)));
     }
-    let setup = Setup {
-        dev,
-        env,
-        data,
-        access,
-        master_keys,
-        formats,
-        limits,
-        tls,
-    };
+    let setup = Setup { dev, env, data, access, master_keys, formats, limits, tls };
     let mut cluster = Cluster::new(&setup, init, &routes, stop.clone());
     let serving = async {
         cluster.start().await?;

@@ -54,14 +54,7 @@ impl Reserved {
             }
         }
         let listeners = Mutex::new(listeners);
-        Ok((
-            Reserved {
-                net,
-                port,
-                listeners,
-            },
-            api,
-        ))
+        Ok((Reserved { net, port, listeners }, api))
     }
 }
 

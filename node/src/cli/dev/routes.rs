@@ -169,11 +169,7 @@ impl Routes {
             "/" if accept.is_some_and(|types| types.contains("text/html")) => return None,
             "/" | "/health" if !is_plain => return None,
             "/" | "/health" | "/_localstack/health" => {
-                let word = if state.is_initialized {
-                    "running"
-                } else {
-                    "starting"
-                };
+                let word = if state.is_initialized { "running" } else { "starting" };
                 let services = SERVICES.split(' ').map(|name| (name.to_owned(), word.into()));
                 let (services, version) = (Map::from_iter(services), env!("CARGO_PKG_VERSION"));
                 json!({ "services": services, "edition": "millrace", "version": version })
@@ -225,10 +221,7 @@ impl Routes {
 
     fn verify_root(&self, backend: &Backend, head: &Parts, body: &[u8]) -> Result<(), AuthError> {
         let signed = SignedRequest::parse(head.into())?;
-        let header = head
-            .headers
-            .get(AUTHORIZATION)
-            .and_then(|value| value.to_str().ok());
+        let header = head.headers.get(AUTHORIZATION).and_then(|value| value.to_str().ok());
         let root = Caller::of(&Signature::of(header, None)).ok().and_then(|caller| {
             let id = caller.access_key?;
             match Head::from(head).session_token() {
@@ -237,12 +230,7 @@ impl Routes {
             }
         });
         let key = SigningKey::derive(&root.ok_or(AuthError::UnknownKey)?.secret, signed.scope());
-        signed.verify(
-            &api::admin::SERVICE,
-            &key,
-            &payload_hash(body),
-            self.env.clock.now().0,
-        )
+        signed.verify(&api::admin::SERVICE, &key, &payload_hash(body), self.env.clock.now().0)
     }
 }
 
@@ -266,10 +254,7 @@ fn change_of(head: &Parts) -> Result<Option<Change>, Failure> {
         ["_millrace", "dev", "nodes", id, "stop"] => Some(Change::Stop(index(id)?)),
         ["_millrace", "dev", "nodes", id, "start"] => Some(Change::Start(index(id)?)),
         _ => {
-            return Err(failure(
-                StatusCode::NOT_FOUND,
-                "Millrace does not serve this path.",
-            ));
+            return Err(failure(StatusCode::NOT_FOUND, "Millrace does not serve this path."));
         }
     };
     let method = change.map_or(Method::GET, |_| Method::POST);

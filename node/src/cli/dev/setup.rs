@@ -83,9 +83,7 @@ impl Setup {
         };
         Ok(ServicesConfig {
             admin: node_admin::AdminConfig { is_dev: true },
-            sqs: node_sqs::SqsConfig {
-                skips_cooldowns: dev.no_cooldowns,
-            },
+            sqs: node_sqs::SqsConfig { skips_cooldowns: dev.no_cooldowns },
             scaling: dev.scaling.checked(&mut ConfigErrors::default()).or_processes(),
             cloudwatch: dev.cloudwatch.resolve(),
             logs: dev.cloudwatch.logs(),
@@ -97,9 +95,7 @@ impl Setup {
             analytics: Default::default(),
             sns,
             s3: self.s3()?,
-            video: node_video::VideoConfig {
-                ffmpeg: crate::cli::ffmpeg::find("ffmpeg".as_ref()),
-            },
+            video: node_video::VideoConfig { ffmpeg: crate::cli::ffmpeg::find("ffmpeg".as_ref()) },
             sts: StsConfig {
                 private_endpoints: true,
                 private_issuer: dev.oidc.checked(&mut ConfigErrors::default()),
@@ -157,10 +153,7 @@ impl Setup {
             },
             http: HttpOptions {
                 public_url: self.dev.public_url.clone(),
-                tls: ApiTls {
-                    server: Some(self.tls.clone()),
-                    ..ApiTls::default()
-                },
+                tls: ApiTls { server: Some(self.tls.clone()), ..ApiTls::default() },
                 ..HttpOptions::default()
             },
             access: self.access.clone(),

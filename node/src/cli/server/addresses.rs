@@ -43,11 +43,7 @@ impl Addresses {
             listen,
             peer_listen,
             admin_listen,
-            advertise: if is_unspecified {
-                "127.0.0.1".to_owned()
-            } else {
-                advertise
-            },
+            advertise: if is_unspecified { "127.0.0.1".to_owned() } else { advertise },
             seeds,
             bootstrap_expect,
         }

@@ -291,12 +291,7 @@ pub struct Server {
     pub access: AccessFlags,
     /// The ffmpeg (5.1 or later) that decodes video for GetImages: a path, or a name on the PATH.
     /// Without it, GetImages is rejected.
-    #[arg(
-        long,
-        env = "MILLRACE_FFMPEG",
-        value_name = "PATH",
-        help_heading = "Video"
-    )]
+    #[arg(long, env = "MILLRACE_FFMPEG", value_name = "PATH", help_heading = "Video")]
     pub ffmpeg: Option<PathBuf>,
     /// CloudWatch.
     #[command(flatten)]

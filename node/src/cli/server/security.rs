@@ -12,10 +12,7 @@ use super::Server;
 
 /// Resolves peer security. Running an unauthenticated cluster requires an explicit opt-in.
 pub(super) fn peer_security(given: &Server, wrong: &mut ConfigErrors) -> PeerSecurity {
-    let tls_dir = given
-        .peer_tls_dir
-        .clone()
-        .filter(|dir| !dir.as_os_str().is_empty());
+    let tls_dir = given.peer_tls_dir.clone().filter(|dir| !dir.as_os_str().is_empty());
     let insecure = given.insecure_peers.unwrap_or(false);
     wrong.ensure(tls_dir.is_some() || insecure, || {
         "--peer-tls-dir is missing; create certificates with `millrace certs`. To run without \
@@ -23,11 +20,7 @@ pub(super) fn peer_security(given: &Server, wrong: &mut ConfigErrors) -> PeerSec
          change everything"
             .to_owned()
     });
-    PeerSecurity {
-        tls_dir,
-        insecure,
-        open_metrics: given.open_metrics.unwrap_or(false),
-    }
+    PeerSecurity { tls_dir, insecure, open_metrics: given.open_metrics.unwrap_or(false) }
 }
 
 /// Loads the node's certificates, and reloads them when their files change.
@@ -35,9 +28,7 @@ pub(super) fn peer_security(given: &Server, wrong: &mut ConfigErrors) -> PeerSec
 /// # Errors
 /// If the certificates cannot be used.
 pub fn secure(env: &mut Env, config: &Config) -> anyhow::Result<()> {
-    let PeerSecurity {
-        tls_dir, insecure, ..
-    } = &config.peer_security;
+    let PeerSecurity { tls_dir, insecure, .. } = &config.peer_security;
     if *insecure {
         tracing::warn!(
             listen = config.peer_listen,
@@ -48,10 +39,7 @@ pub fn secure(env: &mut Env, config: &Config) -> anyhow::Result<()> {
     let Some(directory) = tls_dir else {
         return Ok(());
     };
-    let side = Side::Node {
-        host: config.advertise.clone(),
-        or_plain: *insecure,
-    };
+    let side = Side::Node { host: config.advertise.clone(), or_plain: *insecure };
     let net = SecureNet::open(env.net.clone(), directory.clone(), side)
         .with_context(|| format!("the certificates in {} cannot be used", directory.display()))?;
     let net = Arc::new(net);

@@ -130,10 +130,7 @@ fn services(given: &Server, wrong: &mut ConfigErrors) -> ServicesConfig {
         sqs: node_sqs::SqsConfig::default(),
         kinesis: kinesis(given, wrong),
         sts: sts(given, wrong),
-        s3: node_s3::S3Config {
-            tier: given.tier.checked(wrong),
-            ..given.s3.checked(wrong)
-        },
+        s3: node_s3::S3Config { tier: given.tier.checked(wrong), ..given.s3.checked(wrong) },
     }
 }
 
@@ -159,9 +156,7 @@ fn partitions(given: &Server, wrong: &mut ConfigErrors) -> Partitions {
         replicas,
         standard: within("--partitions", given.partitions.unwrap_or(1)),
         max: given.partitions_max.map(|max| within("--partitions-max", max)),
-        fifo: given
-            .fifo_partitions
-            .map(|fifo| within("--fifo-partitions", fifo)),
+        fifo: given.fifo_partitions.map(|fifo| within("--fifo-partitions", fifo)),
         saturation: saturation(given, wrong),
     }
 }
@@ -242,9 +237,7 @@ fn timing(given: &Server, wrong: &mut ConfigErrors) -> Timing {
 
 /// The disk watermarks. Sends are rejected above the first, and accepted again below the second.
 fn disk_percents(given: &Server, wrong: &mut ConfigErrors) -> (u64, u64) {
-    let high = given
-        .disk_high_percent
-        .unwrap_or(Marks::default().disk_high_percent);
+    let high = given.disk_high_percent.unwrap_or(Marks::default().disk_high_percent);
     let low = given.disk_low_percent.unwrap_or(high.saturating_sub(5));
     wrong.within("--disk-high-percent", high, 10..=98);
     wrong.ensure(low < high, || {
@@ -271,20 +264,13 @@ fn api_tls(given: &Server, wrong: &mut ConfigErrors) -> ApiTls {
         "--api-tls-required needs --api-tls-dir: clients cannot verify a self-signed certificate"
             .to_owned()
     });
-    ApiTls {
-        dir,
-        required,
-        server: None,
-    }
+    ApiTls { dir, required, server: None }
 }
 
 fn wal(given: &Server, wrong: &mut ConfigErrors) -> WalOptions {
     let usual = WalOptions::default();
     let bytes = given.segment_bytes.unwrap_or(usual.segment_bytes);
-    WalOptions {
-        segment_bytes: wrong.within("--segment-bytes", bytes, SEGMENT_BYTES),
-        ..usual
-    }
+    WalOptions { segment_bytes: wrong.within("--segment-bytes", bytes, SEGMENT_BYTES), ..usual }
 }
 
 fn checkpoint_bytes(given: &Server, wrong: &mut ConfigErrors) -> u64 {

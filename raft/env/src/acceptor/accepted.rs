@@ -141,10 +141,7 @@ impl Accepted {
             // An error means that the time is up.
             let _ = tokio::time::timeout(limit, crowd.evicted()).await;
         };
-        self.preface = Some(Preface {
-            bytes,
-            overdue: overdue.boxed(),
-        });
+        self.preface = Some(Preface { bytes, overdue: overdue.boxed() });
         self
     }
 }

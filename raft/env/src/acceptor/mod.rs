@@ -89,10 +89,7 @@ impl Acceptor {
 
 /// Whether the client disconnected before it was accepted.
 fn is_of_client(error: &io::Error) -> bool {
-    matches!(
-        error.kind(),
-        ErrorKind::ConnectionAborted | ErrorKind::ConnectionReset
-    )
+    matches!(error.kind(), ErrorKind::ConnectionAborted | ErrorKind::ConnectionReset)
 }
 
 #[cfg(test)]

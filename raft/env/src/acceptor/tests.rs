@@ -41,11 +41,7 @@ fn connection() -> (DuplexStream, io::Result<Box<dyn Stream>>) {
 async fn failures_end_nothing() {
     let (mut client, stream) = connection();
     let too_many_files = io::Error::from_raw_os_error(24);
-    let script = [
-        Err(ErrorKind::ConnectionAborted.into()),
-        Err(too_many_files),
-        stream,
-    ];
+    let script = [Err(ErrorKind::ConnectionAborted.into()), Err(too_many_files), stream];
     let mut accepted = acceptor(1, script).accept().await;
     client.write_all(b"hello").await.unwrap();
     let mut heard = [0; 5];

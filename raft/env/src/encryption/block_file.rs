@@ -94,8 +94,7 @@ impl DiskFile for BlockFile {
 
     fn uncache(&self, range: Range<u64>) {
         let plain = PLAIN_BYTES as u64;
-        self.file
-            .uncache(position(range.start / plain)..position(range.end.div_ceil(plain)));
+        self.file.uncache(position(range.start / plain)..position(range.end.div_ceil(plain)));
     }
 
     fn len(&self) -> io::Result<u64> {
@@ -112,8 +111,6 @@ fn position(block: u64) -> u64 {
 fn block_at(offset: u64) -> io::Result<u64> {
     match offset.is_multiple_of(PLAIN_BYTES as u64) {
         true => Ok(offset / PLAIN_BYTES as u64),
-        false => Err(io::Error::other(format!(
-            "offset {offset} is inside an encrypted block"
-        ))),
+        false => Err(io::Error::other(format!("offset {offset} is inside an encrypted block"))),
     }
 }

@@ -65,19 +65,14 @@ impl MasterKeys {
     /// If the file cannot be read, has no key, or has any other line.
     pub fn read(path: &Path) -> Result<MasterKeys, KeyError> {
         let mut bytes = Vec::new();
-        std::fs::File::open(path)?
-            .take(FILE_BYTES_MAX as u64 + 1)
-            .read_to_end(&mut bytes)?;
+        std::fs::File::open(path)?.take(FILE_BYTES_MAX as u64 + 1).read_to_end(&mut bytes)?;
         if bytes.len() > FILE_BYTES_MAX {
             return Err(io::Error::from(io::ErrorKind::FileTooLarge).into());
         }
         let lines = (1..).zip(bytes.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii));
         let lines = lines.filter(|(_, line)| !line.is_empty() && !line.starts_with(b"#"));
         let keys = lines.map(|(number, line)| {
-            let key = BASE64_STANDARD
-                .decode(line)
-                .ok()
-                .and_then(|key| key.try_into().ok());
+            let key = BASE64_STANDARD.decode(line).ok().and_then(|key| key.try_into().ok());
             key.ok_or(KeyError::Malformed(number))
         });
         let keys = keys.collect::<Result<Vec<_>, _>>()?;
@@ -124,10 +119,7 @@ impl MasterKeys {
     fn wrap(&self, data_key: [u8; KEY_BYTES]) -> WrappedKey {
         let mut record = data_key.to_vec();
         Cipher::new(&self.keys[0], self.random.clone()).encrypt(WRAPPING, &mut record, 0);
-        WrappedKey {
-            master_key_id: id(&self.keys[0]),
-            ciphertext: BASE64_STANDARD.encode(record),
-        }
+        WrappedKey { master_key_id: id(&self.keys[0]), ciphertext: BASE64_STANDARD.encode(record) }
     }
 
     fn data_key(&self, wrapped: &WrappedKey) -> Result<[u8; KEY_BYTES], KeyError> {

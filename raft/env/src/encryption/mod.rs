@@ -161,9 +161,7 @@ impl Keys {
     fn encrypt(&self, context: Context, buffer: &mut Vec<u8>, start: usize) {
         let plaintext = &mut buffer[start..];
         let (subkey, counter) = self.reserve(plaintext.len());
-        let tag = subkey
-            .key
-            .seal_in_place_separate_tag(nonce(counter), context.aad(), plaintext);
+        let tag = subkey.key.seal_in_place_separate_tag(nonce(counter), context.aad(), plaintext);
         let tag = tag.expect("a record is far smaller than 64 GiB");
         buffer.extend_from_slice(tag.as_ref());
         buffer.extend_from_slice(&subkey.salt);
@@ -204,9 +202,7 @@ struct Subkey {
 impl Subkey {
     fn derive(root: &Prk, salt: [u8; SALT_BYTES]) -> Arc<Subkey> {
         let info = [b"millrace subkey".as_slice(), &salt];
-        let key = root
-            .expand(&info, &AES_256_GCM)
-            .expect("HKDF can produce 32 bytes");
+        let key = root.expand(&info, &AES_256_GCM).expect("HKDF can produce 32 bytes");
         let key = LessSafeKey::new(key.into());
         Arc::new(Subkey { salt, key })
     }

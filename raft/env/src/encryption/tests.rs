@@ -38,10 +38,7 @@ fn a_record_needs_its_key_its_context_and_every_byte() {
         let mut changed = record.clone();
         changed[at] ^= 1;
         assert!(cipher(1).decrypt(HERE, &mut changed).is_err(), "{at}");
-        assert!(
-            cipher(1).decrypt(HERE, &mut record.clone()[..at]).is_err(),
-            "{at}"
-        );
+        assert!(cipher(1).decrypt(HERE, &mut record.clone()[..at]).is_err(), "{at}");
     }
 }
 
@@ -60,32 +57,19 @@ fn nonces_repeat_neither_after_a_restart_nor_at_the_end_of_a_subkey() {
         let parts = records.iter().map(|record| &record[TAG_BYTES..][..bytes]);
         parts.collect::<BTreeSet<_>>().len()
     };
-    assert_eq!(
-        (distinct(SALT_BYTES), distinct(SALT_BYTES + COUNTER_BYTES)),
-        (6, 60)
-    );
+    assert_eq!((distinct(SALT_BYTES), distinct(SALT_BYTES + COUNTER_BYTES)), (6, 60));
     let reader = keys.unlock(&wrapped).unwrap();
-    assert!(
-        records
-            .iter_mut()
-            .all(|record| reader.decrypt(HERE, record).is_ok())
-    );
+    assert!(records.iter_mut().all(|record| reader.decrypt(HERE, record).is_ok()));
 }
 
 #[test]
 fn a_key_file_is_strict_and_shows_only_ids() {
     let keys = key_file(&format!("# new\r\n {ZEROS}\r\n\n{ONES}")).unwrap();
-    assert_eq!(
-        format!("{keys:?}"),
-        "MasterKeys(66687aadf862bd77, 72cd6e8422c407fb)"
-    );
+    assert_eq!(format!("{keys:?}"), "MasterKeys(66687aadf862bd77, 72cd6e8422c407fb)");
     assert!(matches!(key_file("# nothing\n"), Err(KeyError::Empty)));
     assert!(matches!(key_file(&"#".repeat(70_000)), Err(KeyError::Io(_))));
     for line in ["AQEB", "a password", &"ab".repeat(32)] {
-        assert!(matches!(
-            key_file(&format!("{ZEROS}\n{line}")),
-            Err(KeyError::Malformed(2))
-        ));
+        assert!(matches!(key_file(&format!("{ZEROS}\n{line}")), Err(KeyError::Malformed(2))));
     }
 }
 
@@ -100,8 +84,7 @@ fn a_ranged_read_needs_only_its_own_blocks() {
     let read = |start: usize, end: usize| {
         let mut bytes = vec![0; end - start];
         let read = file.read_exact_at(&mut bytes, start as u64);
-        read.map(|()| assert!(bytes == data[start..end]))
-            .map_err(|error| error.kind())
+        read.map(|()| assert!(bytes == data[start..end])).map_err(|error| error.kind())
     };
     for (start, end) in [(0, 600_000), (5, 5), (991, 993), (992, 1_984), (1_000, 599_999)] {
         read(start, end).unwrap();
@@ -112,10 +95,5 @@ fn a_ranged_read_needs_only_its_own_blocks() {
     raw.write_all_at(&first, 1024).unwrap();
     assert_eq!(read(991, 993), Err(io::ErrorKind::InvalidData));
     assert_eq!((read(0, 992), read(1_984, 600_000)), (Ok(()), Ok(())));
-    assert!(
-        cipher
-            .payload_file(raw, [7, 2])
-            .read_exact_at(&mut [0], 0)
-            .is_err()
-    );
+    assert!(cipher.payload_file(raw, [7, 2]).read_exact_at(&mut [0], 0).is_err());
 }

@@ -20,11 +20,7 @@ struct Slow {
 impl Slow {
     fn new() -> Slow {
         let (release, go_on) = channel();
-        Slow {
-            begun: channel(),
-            release,
-            go_on: Arc::new(Mutex::new(go_on)),
-        }
+        Slow { begun: channel(), release, go_on: Arc::new(Mutex::new(go_on)) }
     }
 
     fn read(&self) -> impl FnOnce() + Send + use<> {

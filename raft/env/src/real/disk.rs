@@ -160,12 +160,7 @@ impl DiskFile for StdFile {
 
     fn punch(&self, range: Range<u64>) -> io::Result<()> {
         let flags = FallocateFlags::PUNCH_HOLE | FallocateFlags::KEEP_SIZE;
-        Ok(rustix::fs::fallocate(
-            &self.0,
-            flags,
-            range.start,
-            range.end - range.start,
-        )?)
+        Ok(rustix::fs::fallocate(&self.0, flags, range.start, range.end - range.start)?)
     }
 
     fn allocated_bytes(&self) -> io::Result<u64> {
@@ -196,11 +191,7 @@ mod tests {
         file.write_all_at(b"abc", 10).unwrap();
         file.sync_data().unwrap();
         let mut back = [9; 5];
-        StdDisk
-            .open(&path, false)
-            .unwrap()
-            .read_exact_at(&mut back, 9)
-            .unwrap();
+        StdDisk.open(&path, false).unwrap().read_exact_at(&mut back, 9).unwrap();
         assert_eq!(&back, b"\0abc\0");
         assert_eq!(file.len().unwrap(), 64);
         assert_eq!(StdDisk.list(dir.path()).unwrap(), [path]);

@@ -187,15 +187,8 @@ mod tests {
             "/sys/fs/cgroup/memory.max",
         ];
         assert_eq!(files, expected);
-        assert_eq!(
-            memory_total("MemTotal:       16 kB\nMemFree: 1 kB\n"),
-            Some(16_384)
-        );
-        assert!(
-            LinuxHost::default()
-                .memory_limit()
-                .is_some_and(|limit| limit > 1 << 20)
-        );
+        assert_eq!(memory_total("MemTotal:       16 kB\nMemFree: 1 kB\n"), Some(16_384));
+        assert!(LinuxHost::default().memory_limit().is_some_and(|limit| limit > 1 << 20));
     }
 
     #[test]
@@ -211,10 +204,7 @@ mod tests {
 
         let dir = tempfile::tempdir().unwrap();
         let space = LinuxHost::default().space(dir.path()).unwrap();
-        assert!(
-            space.free_bytes <= space.total_bytes && space.total_bytes > 0,
-            "{space:?}"
-        );
+        assert!(space.free_bytes <= space.total_bytes && space.total_bytes > 0, "{space:?}");
         let empty = LinuxHost::default().occupied(dir.path()).unwrap();
         fs::create_dir(dir.path().join("in")).unwrap();
         fs::write(dir.path().join("in/file"), vec![1; 100_000]).unwrap();

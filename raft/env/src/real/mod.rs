@@ -84,9 +84,7 @@ impl OsRandom {
     /// Fails if the operating system provides no randomness.
     pub fn new() -> std::io::Result<OsRandom> {
         let first = getrandom::u64().map_err(|error| std::io::Error::other(error.to_string()))?;
-        Ok(OsRandom {
-            unused: Mutex::new(vec![first]),
-        })
+        Ok(OsRandom { unused: Mutex::new(vec![first]) })
     }
 }
 
@@ -119,9 +117,6 @@ mod tests {
         let numbers: std::collections::BTreeSet<u64> =
             (0..1_000).map(|_| random.next_u64()).collect();
         assert_eq!(numbers.len(), 1_000);
-        assert_ne!(
-            OsRandom::new().unwrap().next_u64(),
-            OsRandom::new().unwrap().next_u64()
-        );
+        assert_ne!(OsRandom::new().unwrap().next_u64(), OsRandom::new().unwrap().next_u64());
     }
 }

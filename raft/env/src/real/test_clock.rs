@@ -33,10 +33,7 @@ impl Env {
         tracing::warn!(file = %file.display(), "{VARIABLE} is set: a test is shifting this node's clock");
         let read = Mutex::new((Instant::now(), offset(&file)));
         let real = self.clock;
-        Env {
-            clock: Arc::new(TestClock { real, file, read }),
-            ..self
-        }
+        Env { clock: Arc::new(TestClock { real, file, read }), ..self }
     }
 }
 

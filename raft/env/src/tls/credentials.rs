@@ -146,10 +146,7 @@ pub(super) struct Files {
 impl Files {
     /// Reads all three files.
     pub(super) fn read(directory: &Path) -> Result<Files, CredentialsError> {
-        Ok(Files {
-            authority: read(directory, AUTHORITY)?,
-            ..Files::read_own(directory)?
-        })
+        Ok(Files { authority: read(directory, AUTHORITY)?, ..Files::read_own(directory)? })
     }
 
     /// The certificate and its key.

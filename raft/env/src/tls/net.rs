@@ -56,12 +56,7 @@ impl SecureNet {
         let files = Files::read(&directory)?;
         let own_side = side.clone();
         let current = Current::new(files, move |files| Credentials::new(files, &own_side))?;
-        Ok(SecureNet {
-            net,
-            directory,
-            side,
-            current: Arc::new(current),
-        })
+        Ok(SecureNet { net, directory, side, current: Arc::new(current) })
     }
 
     /// Reloads the files once they are consistent. Open connections keep the old ones. Never
@@ -154,9 +149,8 @@ fn knows_no_tls(error: &io::Error) -> bool {
     match cause {
         Some(rustls::Error::InvalidMessage(_)) => true,
         Some(_) => false,
-        None => matches!(
-            error.kind(),
-            io::ErrorKind::UnexpectedEof | io::ErrorKind::ConnectionReset
-        ),
+        None => {
+            matches!(error.kind(), io::ErrorKind::UnexpectedEof | io::ErrorKind::ConnectionReset)
+        }
     }
 }

@@ -31,10 +31,7 @@ impl<T: Send + Sync + 'static> Current<T> {
         make: impl Fn(&Files) -> Result<T> + Send + Sync + 'static,
     ) -> Result<Current<T>> {
         let first = Arc::new(make(&files)?);
-        Ok(Current {
-            made: RwLock::new((files, first)),
-            make: Box::new(make),
-        })
+        Ok(Current { made: RwLock::new((files, first)), make: Box::new(make) })
     }
 
     pub(super) fn get(&self) -> Arc<T> {

@@ -39,10 +39,7 @@ fn certify_until(directory: &Path, authority: &Authority, names: &[&str], end: S
 }
 
 fn node(or_plain: bool) -> Side {
-    Side::Node {
-        host: HOST.to_owned(),
-        or_plain,
-    }
+    Side::Node { host: HOST.to_owned(), or_plain }
 }
 
 fn open(directory: &TempDir, side: Side) -> Result<SecureNet, CredentialsError> {
@@ -106,10 +103,7 @@ async fn certificates_of_others_are_rejected_on_both_sides() {
         meet(&one, other).await.unwrap_err();
     }
     // A node checks the host, an operator does not.
-    let elsewhere = Side::Node {
-        host: "elsewhere".to_owned(),
-        or_plain: false,
-    };
+    let elsewhere = Side::Node { host: "elsewhere".to_owned(), or_plain: false };
     let (elsewhere, _elsewhere) = secure(&authority, &["elsewhere", "node.a.millrace"], elsewhere);
     let (operator, _operator) = secure(&authority, &["operator.a.millrace"], Side::Operator);
     meet(&one, &elsewhere).await.unwrap_err();
@@ -127,14 +121,8 @@ async fn who_knows_no_tls_is_a_stranger_unless_all_are_welcome() {
     let caller = meet(&TokioNet, &strict).await.unwrap();
     assert!(matches!(caller, Caller::Unauthenticated));
     assert!(!caller.is_node() && !caller.is_operator() && !caller.is_at(HOST));
-    assert!(matches!(
-        meet(&TokioNet, &open).await.unwrap(),
-        Caller::Unrestricted
-    ));
-    assert!(matches!(
-        meet(&open, &strict).await.unwrap(),
-        Caller::Certified(_)
-    ));
+    assert!(matches!(meet(&TokioNet, &open).await.unwrap(), Caller::Unrestricted));
+    assert!(matches!(meet(&open, &strict).await.unwrap(), Caller::Certified(_)));
 }
 
 #[test]
@@ -148,11 +136,7 @@ fn certificates_that_others_would_reject_are_not_used() {
     assert!(rejection(node(false)).contains("is not for 127.0.0.1"));
     certify(directory.path(), &authority, &[HOST, "operator.a.millrace"]);
     assert!(rejection(node(false)).contains("not a node certificate"));
-    certify(
-        directory.path(),
-        &authority,
-        &["node.a.millrace", "operator.b.millrace"],
-    );
+    certify(directory.path(), &authority, &["node.a.millrace", "operator.b.millrace"]);
     assert!(rejection(Side::Operator).contains("several clusters"));
     let past = SystemTime::now() - HOUR;
     certify_until(directory.path(), &authority, &[HOST, "node.a.millrace"], past);

@@ -38,10 +38,7 @@ impl Clients {
             .clear_root_hint_subjects()
             .build()
             .map_err(|error| CredentialsError::Unreadable(error.to_string()))?;
-        Ok(Clients {
-            authority,
-            cluster: cluster.to_owned(),
-        })
+        Ok(Clients { authority, cluster: cluster.to_owned() })
     }
 }
 
@@ -56,9 +53,7 @@ impl ClientCertVerifier for Clients {
         intermediates: &[CertificateDer<'_>],
         now: UnixTime,
     ) -> Result<ClientCertVerified, Error> {
-        let verified = self
-            .authority
-            .verify_client_cert(end_entity, intermediates, now)?;
+        let verified = self.authority.verify_client_cert(end_entity, intermediates, now)?;
         ensure_of(&self.cluster, end_entity)?;
         Ok(verified)
     }
@@ -144,9 +139,7 @@ impl ServerCertVerifier for Nodes {
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        self.provider
-            .signature_verification_algorithms
-            .supported_schemes()
+        self.provider.signature_verification_algorithms.supported_schemes()
     }
 }
 

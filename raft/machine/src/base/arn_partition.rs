@@ -6,11 +6,7 @@ use crate::feature_level::Level;
 
 /// The partition of a region. Below level 9, every region is in the standard partition.
 pub(crate) fn of_region(level: Level, region: &str) -> &'static str {
-    if level >= Level::NINE {
-        partition_of(region)
-    } else {
-        STANDARD
-    }
+    if level >= Level::NINE { partition_of(region) } else { STANDARD }
 }
 
 /// The other valid ARN of the same resource, if its region is not in the standard partition.

@@ -31,10 +31,7 @@ pub struct ChunkWriter {
 impl ChunkWriter {
     /// A chunk with room for `bytes` of records.
     pub fn with_capacity(bytes: usize) -> ChunkWriter {
-        ChunkWriter {
-            records: Vec::with_capacity(bytes),
-            ..ChunkWriter::default()
-        }
+        ChunkWriter { records: Vec::with_capacity(bytes), ..ChunkWriter::default() }
     }
 
     /// Adds a message's payload, whose record goes to `file`, in which this chunk begins at
@@ -74,13 +71,7 @@ impl ChunkWriter {
         let (checksum, payload) = packed.record();
         let at = Stored::RECIPE + start + position(self.records.len());
         write(&checksum, payload, &mut self.records);
-        self.list(
-            sequence,
-            message,
-            file,
-            at,
-            position(checksum.len() + payload.len()),
-        );
+        self.list(sequence, message, file, at, position(checksum.len() + payload.len()));
         Ok(())
     }
 
@@ -100,13 +91,7 @@ impl ChunkWriter {
         let name = u16::try_from(group.len()).expect("a group's name is short");
         self.list.extend_from_slice(&name.to_le_bytes());
         self.list.extend_from_slice(group.as_bytes());
-        let stored = Stored {
-            file: file.clone(),
-            at,
-            length,
-            sent,
-            label: Label::of_group(group),
-        };
+        let stored = Stored { file: file.clone(), at, length, sent, label: Label::of_group(group) };
         self.placed.push((sequence, stored));
     }
 

@@ -112,16 +112,10 @@ impl Remember for Original {
     fn from_bytes(bytes: &Bytes) -> Result<Original, LoadError> {
         let mut rest = bytes.clone();
         if rest.len() != Original::BYTES {
-            return Err(LoadError::Damaged(format!(
-                "a deduplication row of {} bytes",
-                rest.len()
-            )));
+            return Err(LoadError::Damaged(format!("a deduplication row of {} bytes", rest.len())));
         }
         let mut id = MessageId::default();
         rest.copy_to_slice(&mut id);
-        Ok(Original {
-            id,
-            sequence: rest.get_u64(),
-        })
+        Ok(Original { id, sequence: rest.get_u64() })
     }
 }

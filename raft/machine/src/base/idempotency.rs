@@ -30,11 +30,7 @@ pub(crate) const FORGOTTEN_AT_ONCE: usize = 12_288;
 
 /// The limits of a window that may hold `bytes` of answers.
 pub(crate) const fn limits(bytes: u64) -> Limits {
-    Limits {
-        bytes,
-        at_once: FORGOTTEN_AT_ONCE,
-        ..Limits::of_time(SPAN, tables::INVOCATIONS)
-    }
+    Limits { bytes, at_once: FORGOTTEN_AT_ONCE, ..Limits::of_time(SPAN, tables::INVOCATIONS) }
 }
 
 /// The key of an invocation. `None` if the command carries none, or one of a length that no

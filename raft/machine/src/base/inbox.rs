@@ -69,9 +69,8 @@ impl Inbox {
         }
         let mut first = origin.saturating_sub(count);
         let forgotten = self.origins.range(first..origin);
-        let forgotten: Vec<(u64, u64)> = forgotten
-            .map(|(ended, record)| (*ended, record.ended(*ended).start))
-            .collect();
+        let forgotten: Vec<(u64, u64)> =
+            forgotten.map(|(ended, record)| (*ended, record.ended(*ended).start)).collect();
         if forgotten.is_empty() {
             return;
         }

@@ -32,11 +32,7 @@ pub(crate) struct Index {
 impl Index {
     pub(crate) fn new() -> Index {
         let hash = RandomState::new();
-        Index {
-            parts: vec![HashMap::with_hasher(hash.clone())],
-            hash,
-            len: 0,
-        }
+        Index { parts: vec![HashMap::with_hasher(hash.clone())], hash, len: 0 }
     }
 
     /// The number of a key.
@@ -75,9 +71,7 @@ impl Index {
 
     fn divide(&mut self) {
         let whole = std::mem::take(&mut self.parts);
-        self.parts = (0..PARTS)
-            .map(|_| HashMap::with_hasher(self.hash.clone()))
-            .collect();
+        self.parts = (0..PARTS).map(|_| HashMap::with_hasher(self.hash.clone())).collect();
         for (key, number) in whole.into_iter().flatten() {
             let part = self.part(&key);
             self.parts[part].insert(key, number);

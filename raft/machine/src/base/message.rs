@@ -165,11 +165,7 @@ impl Message {
 
     /// Its position in the age index.
     pub(crate) fn at(&self, sequence: u64) -> At {
-        At {
-            sent: self.payload.sent(),
-            sequence,
-            is_late: self.is_late,
-        }
+        At { sent: self.payload.sent(), sequence, is_late: self.is_late }
     }
 
     pub(crate) fn history(&self) -> History {
@@ -241,10 +237,7 @@ impl Message {
     /// Its latest delivery as a reply, without the payload if that is in a file.
     pub(crate) fn delivered(&self, sequence: u64) -> Delivered {
         let delivered = Delivered {
-            receipt: Some(Receipt {
-                sequence,
-                delivery: self.receive_count,
-            }),
+            receipt: Some(Receipt { sequence, delivery: self.receive_count }),
             first_received_ms: self.first_received.0,
             receive_count: self.receive_count,
             ..Delivered::default()

@@ -122,18 +122,12 @@ impl MessageRow {
 
     /// The row of a shard's block.
     pub(crate) fn block(payload: Payload) -> MessageRow {
-        MessageRow {
-            is_block: true,
-            ..MessageRow::unreceived(payload)
-        }
+        MessageRow { is_block: true, ..MessageRow::unreceived(payload) }
     }
 
     /// The row of a block without a summary (`blocks.rs`).
     pub(crate) fn block_of_run(payload: Payload) -> MessageRow {
-        MessageRow {
-            joins_run: true,
-            ..MessageRow::block(payload)
-        }
+        MessageRow { joins_run: true, ..MessageRow::block(payload) }
     }
 
     /// Adds the origins of a block.
@@ -179,8 +173,7 @@ impl MessageRow {
     /// # Panics
     /// If the payload's file cannot be read: then nothing can be said about the message.
     pub fn encode(&self) -> Bytes {
-        self.try_encode()
-            .unwrap_or_else(|error| panic!("a message cannot be read: {error}"))
+        self.try_encode().unwrap_or_else(|error| panic!("a message cannot be read: {error}"))
     }
 
     /// Like `encode`, but returns the error.

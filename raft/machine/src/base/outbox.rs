@@ -37,11 +37,7 @@ pub(crate) struct Outbox<E, const TABLE: u8 = { tables::OUTBOX }> {
 impl<E: prost::Message + Default, const TABLE: u8> Outbox<E, TABLE> {
     /// An empty outbox whose last entry had the number `count`.
     pub(crate) fn after(count: u64) -> Self {
-        Outbox {
-            count,
-            saved: count,
-            ..Outbox::default()
-        }
+        Outbox { count, saved: count, ..Outbox::default() }
     }
 
     /// How many entries there have been.
@@ -196,9 +192,7 @@ mod tests {
             for number in [numbers(&outbox, to), numbers(&outbox, to)].concat() {
                 arrived[to as usize] += u32::from(inboxes[to as usize].arrives(1, number));
             }
-            numbers(&outbox, to)
-                .into_iter()
-                .for_each(|number| outbox.remove(number));
+            numbers(&outbox, to).into_iter().for_each(|number| outbox.remove(number));
         }
         assert_eq!(arrived, [3, 3, 3, 3, 0]);
         assert_eq!(numbers(&outbox, 4), [5, 10, 15]);

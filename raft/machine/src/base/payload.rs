@@ -91,11 +91,7 @@ pub(super) const BLOCK_BODY_AT: usize = CHECKSUM + HEADER;
 
 impl Payload {
     pub(crate) fn new(fields: &PayloadFields) -> Payload {
-        let texts = [
-            fields.group.as_bytes(),
-            fields.deduplication_id.as_bytes(),
-            fields.body,
-        ];
+        let texts = [fields.group.as_bytes(), fields.deduplication_id.as_bytes(), fields.body];
         let parts = texts.into_iter().chain([fields.attributes]);
         Payload::pack(fields.id, fields.sent, texts.map(<[u8]>::len), parts)
     }
@@ -231,10 +227,7 @@ impl Stored {
                 Some(run) => (0, run.list_at),
                 None => (at, at + u64::from(payload.length)),
             };
-            match spans
-                .last_mut()
-                .filter(|(file, _)| Arc::ptr_eq(file, &payload.file))
-            {
+            match spans.last_mut().filter(|(file, _)| Arc::ptr_eq(file, &payload.file)) {
                 Some((_, span)) => *span = span.start.min(start)..span.end.max(end),
                 None => spans.push((payload.file.clone(), start..end)),
             }
@@ -271,8 +264,7 @@ impl Stored {
         }
         let mut record = vec![0; self.length as usize];
         let read = self.file.read_exact_at(&mut record, u64::from(self.at));
-        read.and_then(|()| self.unpack(&record))
-            .or_else(|error| self.recover(error))
+        read.and_then(|()| self.unpack(&record)).or_else(|error| self.recover(error))
     }
 
     /// Verifies and decodes a record.
@@ -289,11 +281,7 @@ impl Packed {
     pub(crate) fn from_record(record: &[u8]) -> Option<Packed> {
         let (checksum, bytes) = record.split_first_chunk::<CHECKSUM>()?;
         let is_intact = u32::from_le_bytes(*checksum) == crc32c::crc32c(bytes);
-        is_intact
-            .then(|| Packed {
-                bytes: Bytes::copy_from_slice(bytes),
-            })
-            .filter(Packed::is_sound)
+        is_intact.then(|| Packed { bytes: Bytes::copy_from_slice(bytes) }).filter(Packed::is_sound)
     }
 
     /// Appends its file record to `to`.
@@ -360,8 +348,6 @@ impl Packed {
     }
 
     fn array<const N: usize>(&self, range: Range<usize>) -> [u8; N] {
-        self.bytes[range]
-            .try_into()
-            .expect("the ranges of the header fit its fields")
+        self.bytes[range].try_into().expect("the ranges of the header fit its fields")
     }
 }

@@ -52,21 +52,12 @@ impl<T> Shared<T> {
 impl<T: Clone> Ring<T> {
     /// An empty ring whose first entry will have number 0.
     pub(crate) fn new() -> Ring<T> {
-        Ring {
-            blocks: VecDeque::new(),
-            first: 0,
-            len: 0,
-            saved: 0..0,
-        }
+        Ring { blocks: VecDeque::new(), first: 0, len: 0, saved: 0..0 }
     }
 
     /// An empty ring whose first entry will have the number after `last`.
     pub(crate) fn after(last: u64) -> Ring<T> {
-        Ring {
-            first: last + 1,
-            saved: last + 1..last + 1,
-            ..Ring::new()
-        }
+        Ring { first: last + 1, saved: last + 1..last + 1, ..Ring::new() }
     }
 
     /// Adds an entry and returns its number.
@@ -106,19 +97,13 @@ impl<T: Clone> Ring<T> {
         let first = self.first;
         self.first = self.end();
         self.len = 0;
-        Shared {
-            blocks: std::mem::take(&mut self.blocks),
-            first,
-        }
+        Shared { blocks: std::mem::take(&mut self.blocks), first }
     }
 
     /// The entries as they are now, as a cut of all of them. Costs as much as there are blocks.
     pub(crate) fn take_whole(&mut self) -> Shared<T> {
         self.saved = self.numbers();
-        Shared {
-            blocks: self.blocks.clone(),
-            first: self.first,
-        }
+        Shared { blocks: self.blocks.clone(), first: self.first }
     }
 
     /// The entry with a number, if it is still there.
@@ -167,10 +152,7 @@ impl<T: Clone> Ring<T> {
         let begin = self.saved.end.max(self.first);
         let end = self.end().min(begin.saturating_add(max as u64));
         let saved = std::mem::replace(&mut self.saved, self.first..end);
-        RingChanges {
-            gone: saved.start..self.first.min(saved.end),
-            new: begin..end,
-        }
+        RingChanges { gone: saved.start..self.first.min(saved.end), new: begin..end }
     }
 
     /// How many entries are new since the last cut.
@@ -186,22 +168,15 @@ impl<T: Clone> Ring<T> {
     /// A ring of loaded entries, which must be all up to `end`. They count as saved.
     pub(crate) fn load(mut entries: Vec<(u64, T)>, end: u64) -> Result<Ring<T>, LoadError> {
         if end >= NUMBERS_END {
-            return Err(LoadError::Damaged(format!(
-                "{end} as the number of the next entry"
-            )));
+            return Err(LoadError::Damaged(format!("{end} as the number of the next entry")));
         }
         entries.sort_by_key(|(number, _)| *number);
         let first = entries.first().map_or(end, |(number, _)| *number);
         let complete = entries.iter().map(|(number, _)| *number).eq(first..end);
         if !complete {
-            return Err(LoadError::Damaged(format!(
-                "entries {first} to {end} are not complete"
-            )));
+            return Err(LoadError::Damaged(format!("entries {first} to {end} are not complete")));
         }
-        let mut ring = Ring {
-            first,
-            ..Ring::new()
-        };
+        let mut ring = Ring { first, ..Ring::new() };
         for (_, entry) in entries {
             ring.push(entry);
         }

@@ -21,10 +21,7 @@ pub struct Row {
 
 impl Row {
     pub(crate) fn encoded(key: Bytes, value: &impl prost::Message) -> Row {
-        Row {
-            key,
-            value: RowValue::Encoded(value.encode_to_vec().into()),
-        }
+        Row { key, value: RowValue::Encoded(value.encode_to_vec().into()) }
     }
 }
 
@@ -37,10 +34,7 @@ impl Row {
 
 impl From<(Bytes, Bytes)> for Row {
     fn from((key, value): (Bytes, Bytes)) -> Row {
-        Row {
-            key,
-            value: RowValue::Encoded(value),
-        }
+        Row { key, value: RowValue::Encoded(value) }
     }
 }
 
@@ -106,11 +100,7 @@ pub struct Delta {
 impl Delta {
     /// A delta that replaces the whole state.
     pub fn whole(rows: Vec<Row>) -> Delta {
-        Delta {
-            clear: true,
-            puts: rows,
-            deletes: Vec::new(),
-        }
+        Delta { clear: true, puts: rows, deletes: Vec::new() }
     }
 
     /// Whether nothing changed.

@@ -80,12 +80,6 @@ impl Run {
         let list = self.file.read_valid(self.list_at, bytes, &is_valid)?;
         let mut rest = Bytes::from(list).slice(index as usize * ENTRY_BYTES..);
         let (_, sent, at, length, _) = entry(&mut rest).map_err(|_| invalid())?;
-        Ok(Stored {
-            file: self.file.clone(),
-            at,
-            length,
-            sent,
-            label: Label::of_group(""),
-        })
+        Ok(Stored { file: self.file.clone(), at, length, sent, label: Label::of_group("") })
     }
 }

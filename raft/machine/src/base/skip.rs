@@ -47,8 +47,7 @@ impl Skip {
 
 /// Whether `next` is `expected`, or lies whole steps beyond it.
 pub(crate) fn follows(expected: u64, next: u64) -> bool {
-    next.checked_sub(expected)
-        .is_some_and(|gap| gap.is_multiple_of(STEP))
+    next.checked_sub(expected).is_some_and(|gap| gap.is_multiple_of(STEP))
 }
 
 #[cfg(test)]

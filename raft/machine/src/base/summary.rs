@@ -65,9 +65,7 @@ impl ChunkSummary {
     /// If it is damaged.
     pub fn from_encoded(value: Bytes) -> Result<ChunkSummary, LoadError> {
         let summary = ChunkSummary::decode(value).ok();
-        summary
-            .filter(|summary| summary.count <= ENTRIES_MAX)
-            .ok_or_else(damaged)
+        summary.filter(|summary| summary.count <= ENTRIES_MAX).ok_or_else(damaged)
     }
 
     /// Each entry has a sequence, a send time, an offset and a length, and then its message group.
@@ -119,9 +117,7 @@ impl ChunkSummary {
 
     /// Its sequences, if they have no gaps.
     pub(crate) fn consecutive(&self) -> Option<Range<u64>> {
-        let Column {
-            base, step, bits, ..
-        } = self.sequence;
+        let Column { base, step, bits, .. } = self.sequence;
         (step == 1 && bits == 0).then_some(base..base.checked_add(self.count())?)
     }
 
@@ -192,12 +188,7 @@ impl Column {
                 *next |= (shifted >> 64) as u64;
             }
         }
-        Column {
-            base,
-            step,
-            bits,
-            words,
-        }
+        Column { base, step, bits, words }
     }
 
     /// Never panics, whatever was decoded.

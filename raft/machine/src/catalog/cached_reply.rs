@@ -62,15 +62,8 @@ struct CachedReplyRecord {
 
 impl Remember for CachedReply {
     fn to_bytes(&self) -> Bytes {
-        let reply = CatalogReply {
-            answer: Some(self.answer.clone()),
-        };
-        CachedReplyRecord {
-            kind: self.kind,
-            reply: Some(reply),
-        }
-        .encode_to_vec()
-        .into()
+        let reply = CatalogReply { answer: Some(self.answer.clone()) };
+        CachedReplyRecord { kind: self.kind, reply: Some(reply) }.encode_to_vec().into()
     }
 
     fn heap_bytes(&self) -> u64 {
@@ -84,9 +77,6 @@ impl Remember for CachedReply {
         // No version writes none: it is one that was added since.
         let unknown = || LoadError::TooNew("a cached reply that this version does not know".into());
         let answer = answer.ok_or_else(unknown)?;
-        Ok(CachedReply {
-            kind: record.kind,
-            answer,
-        })
+        Ok(CachedReply { kind: record.kind, answer })
     }
 }

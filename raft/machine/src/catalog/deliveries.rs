@@ -70,30 +70,17 @@ mod tests {
     }
 
     fn key(resource_type: ResourceType) -> ResourceKey {
-        let key = ResourceKey {
-            name: "news".to_owned(),
-            ..ResourceKey::default()
-        };
+        let key = ResourceKey { name: "news".to_owned(), ..ResourceKey::default() };
         key.with_type(resource_type)
     }
 
     /// With one node, at the latest level.
     fn catalog() -> Machine {
         let mut catalog = Machine::new(MachineKind::Catalog);
-        let version = NodeVersion {
-            release: "1".to_owned(),
-            level: Level::LATEST,
-            held: false,
-        };
-        let node = NodeRecord {
-            node_id: 1,
-            version: version.to_string(),
-            ..NodeRecord::default()
-        };
+        let version = NodeVersion { release: "1".to_owned(), level: Level::LATEST, held: false };
+        let node = NodeRecord { node_id: 1, version: version.to_string(), ..NodeRecord::default() };
         apply(&mut catalog, CatalogOp::RegisterNode(node));
-        let raise = RaiseLevel {
-            to: Level::LATEST.0,
-        };
+        let raise = RaiseLevel { to: Level::LATEST.0 };
         apply(&mut catalog, CatalogOp::RaiseLevel(raise));
         catalog
     }
@@ -111,10 +98,7 @@ mod tests {
         assert!(keeps_name(&catalog));
         let rejected = create(&mut catalog, ResourceType::Topic);
         assert!(matches!(rejected, CatalogAnswer::Rejected(_)), "{rejected:?}");
-        let close = CloseReplicas {
-            node_id: 1,
-            groups: topic.partitions,
-        };
+        let close = CloseReplicas { node_id: 1, groups: topic.partitions };
         apply(&mut catalog, CatalogOp::CloseReplicas(close));
         assert!(!keeps_name(&catalog));
         let created = create(&mut catalog, ResourceType::Topic);
@@ -151,11 +135,7 @@ mod tests {
         let mut catalog = catalog();
         let rejected = create(&mut catalog, ResourceType::Deliveries);
         assert!(matches!(rejected, CatalogAnswer::Rejected(_)), "{rejected:?}");
-        for resource_type in [
-            ResourceType::Topic,
-            ResourceType::Deliveries,
-            ResourceType::Signer,
-        ] {
+        for resource_type in [ResourceType::Topic, ResourceType::Deliveries, ResourceType::Signer] {
             let created = create(&mut catalog, resource_type);
             assert!(matches!(created, CatalogAnswer::Resource(_)), "{created:?}");
         }

@@ -93,9 +93,7 @@ impl Catalog {
         };
         let invocation = command.invocation.clone();
         match command.into_op().filter(is_complete) {
-            Some(op) => Reply::of(CatalogReply {
-                answer: Some(self.once(now, &invocation, op)),
-            }),
+            Some(op) => Reply::of(CatalogReply { answer: Some(self.once(now, &invocation, op)) }),
             None => Reply::Unintelligible,
         }
     }
@@ -115,14 +113,7 @@ impl Catalog {
         if is_transient(&answer) {
             return answer;
         }
-        self.invocations.record(
-            key,
-            now,
-            CachedReply {
-                kind,
-                answer: answer.clone(),
-            },
-        );
+        self.invocations.record(key, now, CachedReply { kind, answer: answer.clone() });
         answer
     }
 
@@ -186,11 +177,7 @@ impl Catalog {
 }
 
 fn rejection(reason: RejectionReason, subject: impl Into<String>) -> CatalogRejection {
-    CatalogRejection {
-        reason: reason.into(),
-        subject: subject.into(),
-        exceeded: None,
-    }
+    CatalogRejection { reason: reason.into(), subject: subject.into(), exceeded: None }
 }
 
 impl StateMachine for Catalog {

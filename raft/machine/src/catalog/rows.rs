@@ -187,10 +187,7 @@ impl Catalog {
                 resources.deleted_names.insert(key, Millis(deleted.deleted_ms));
             }
             Some(&tables::MOVE_TASKS) => {
-                resources
-                    .queues
-                    .move_tasks
-                    .add(decode(tables::MOVE_TASKS, value)?);
+                resources.queues.move_tasks.add(decode(tables::MOVE_TASKS, value)?);
             }
             Some(&tables::CLOSINGS) => {
                 cluster.closings.insert(decode(tables::CLOSINGS, value)?);
@@ -299,10 +296,9 @@ fn table(name: &RowName) -> u8 {
 fn key(name: &RowName) -> Bytes {
     match name {
         RowName::Resource(key) | RowName::DeletedName(key) => named(table(name), key),
-        RowName::Shard(key, number) => named_key(
-            table(name),
-            &[&key.account, &key.region, &key.name, &number.to_string()],
-        ),
+        RowName::Shard(key, number) => {
+            named_key(table(name), &[&key.account, &key.region, &key.name, &number.to_string()])
+        }
         RowName::Node(number)
         | RowName::NodeStanding(number)
         | RowName::Group(number)
@@ -327,9 +323,7 @@ fn is_known(key: Option<&ResourceKey>) -> Result<(), LoadError> {
     let number = key.map_or(0, |key| key.resource_type);
     let known = ResourceType::try_from(number).map(drop);
     known.map_err(|_| {
-        LoadError::TooNew(format!(
-            "resources of type {number}, which this version does not know"
-        ))
+        LoadError::TooNew(format!("resources of type {number}, which this version does not know"))
     })
 }
 

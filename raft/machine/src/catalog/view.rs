@@ -45,11 +45,7 @@ impl Catalog {
 
     /// How many nodes were taken out of the cluster.
     pub fn removed(&self) -> usize {
-        self.cluster
-            .standings
-            .values()
-            .filter(|standing| standing.removed)
-            .count()
+        self.cluster.standings.values().filter(|standing| standing.removed).count()
     }
 
     /// Changes whenever a group's placement may have changed. Not comparable across restarts.
@@ -75,10 +71,7 @@ impl Catalog {
         after: Option<&'a str>,
     ) -> impl Iterator<Item = &'a ResourceRecord> {
         let start = match after.filter(|after| *after >= first.name.as_str()) {
-            Some(after) => Bound::Excluded(ResourceKey {
-                name: after.to_owned(),
-                ..first.clone()
-            }),
+            Some(after) => Bound::Excluded(ResourceKey { name: after.to_owned(), ..first.clone() }),
             None => Bound::Included(first.clone()),
         };
         let from = self.resources.records.range((start, Bound::Unbounded));
@@ -87,8 +80,7 @@ impl Catalog {
                 == (first.resource_type, &first.account, &first.region)
                 && key.name.starts_with(&first.name)
         };
-        from.take_while(move |(key, _)| wanted(key))
-            .map(|(_, resource)| resource)
+        from.take_while(move |(key, _)| wanted(key)).map(|(_, resource)| resource)
     }
 
     /// The names of the queues whose dead letters go to a queue, all of its account and region,
@@ -110,8 +102,7 @@ impl Catalog {
     pub fn all_from(&self, first: ResourceKey) -> impl Iterator<Item = &ResourceRecord> {
         let number = first.resource_type;
         let from = self.resources.records.range(first..);
-        from.take_while(move |(key, _)| key.resource_type == number)
-            .map(|(_, resource)| resource)
+        from.take_while(move |(key, _)| key.resource_type == number).map(|(_, resource)| resource)
     }
 
     /// The resources of all types, in order, from the key `first` on.

@@ -28,11 +28,7 @@ impl Stage {
 
     /// The first character of the partition key of a record that waits for these stages.
     pub fn mark(stages: impl IntoIterator<Item = Stage>) -> char {
-        char::from(
-            stages
-                .into_iter()
-                .fold(b'@', |mark, stage| mark | 1 << stage as u8),
-        )
+        char::from(stages.into_iter().fold(b'@', |mark, stage| mark | 1 << stage as u8))
     }
 
     /// Whether the record with this partition key waits for this stage.

@@ -84,11 +84,7 @@ impl From<&Placed> for Attempt {
         for number in &placed.numbers {
             numbers[*number as usize / 8] |= 1 << (number % 8);
         }
-        Attempt {
-            first: placed.first,
-            arrived_ms: placed.arrived_ms,
-            numbers,
-        }
+        Attempt { first: placed.first, arrived_ms: placed.arrived_ms, numbers }
     }
 }
 

@@ -60,11 +60,7 @@ pub fn required_level(kind: MachineKind, command: &[u8]) -> RequiredLevel {
             let number = u32::try_from(of_type.resource_type).ok()?;
             let inner = operation(&of_type.command);
             let inner = inner.and_then(|(tag, _)| table::CATALOG_OPS.level_of(tag));
-            Some(
-                table::RESOURCE_TYPES
-                    .level_of(number)?
-                    .max(inner.unwrap_or(Level::ZERO)),
-            )
+            Some(table::RESOURCE_TYPES.level_of(number)?.max(inner.unwrap_or(Level::ZERO)))
         }),
         (MachineKind::Catalog, _) => table::CATALOG_OPS.level_of(tag),
         (_, table::SET_LEVEL) => return raise(SetLevel::decode(value).map(|set| set.to)),
@@ -87,10 +83,7 @@ pub fn without_newer(kind: MachineKind, batch: Batch, known: Level) -> Batch {
         true => command,
         false => Bytes::new(),
     };
-    Batch {
-        commands: batch.commands.into_iter().map(seen).collect(),
-        ..batch
-    }
+    Batch { commands: batch.commands.into_iter().map(seen).collect(), ..batch }
 }
 
 /// The tag of a command's operation.
@@ -135,20 +128,15 @@ mod tests {
     use crate::command::queue::{Fence, QueueCommand, QueueOp};
 
     fn bytes(op: QueueOp) -> Bytes {
-        let command = QueueCommand {
-            invocation: Bytes::from_static(b"0123456789abcdef"),
-            op: Some(op),
-        };
+        let command =
+            QueueCommand { invocation: Bytes::from_static(b"0123456789abcdef"), op: Some(op) };
         command.encode_to_vec().into()
     }
 
     #[test]
     fn a_command_names_the_level_that_it_needs() {
         let need = |command: &[u8]| required_level(MachineKind::Queue, command);
-        assert_eq!(
-            need(&bytes(QueueOp::Fence(Fence {}))),
-            RequiredLevel::Level(Level::ZERO)
-        );
+        assert_eq!(need(&bytes(QueueOp::Fence(Fence {}))), RequiredLevel::Level(Level::ZERO));
         assert_eq!(
             need(&bytes(QueueOp::SetLevel(SetLevel { to: 8 }))),
             RequiredLevel::Raise(Level::EIGHT)
@@ -156,11 +144,7 @@ mod tests {
         // Operation 99, which has no meaning yet.
         assert_eq!(need(&[0x9a, 0x06, 0]), RequiredLevel::Unknown);
         for malformed in [&b""[..], &[0xff], &[0x0a, 200], &[0x08, 1]] {
-            assert_eq!(
-                need(malformed),
-                RequiredLevel::Level(Level::ZERO),
-                "{malformed:?}"
-            );
+            assert_eq!(need(malformed), RequiredLevel::Level(Level::ZERO), "{malformed:?}");
         }
     }
 
@@ -173,9 +157,6 @@ mod tests {
         };
         let seen = without_newer(MachineKind::Queue, batch.clone(), Level::EIGHT);
         assert_eq!(seen.commands, [Bytes::new(), old]);
-        assert_eq!(
-            without_newer(MachineKind::Queue, batch.clone(), Level::LATEST),
-            batch
-        );
+        assert_eq!(without_newer(MachineKind::Queue, batch.clone(), Level::LATEST), batch);
     }
 }

@@ -14,10 +14,7 @@ pub struct ShardCommand {
     #[prost(bytes = "bytes", tag = "1")]
     pub invocation: Bytes,
     /// The operation.
-    #[prost(
-        oneof = "ShardOp",
-        tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 40, 41"
-    )]
+    #[prost(oneof = "ShardOp", tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 40, 41")]
     pub op: Option<ShardOp>,
 }
 
@@ -27,10 +24,7 @@ impl ShardCommand {
 
     /// A node's own command, as it is proposed.
     pub fn own(op: ShardOp) -> Bytes {
-        let command = ShardCommand {
-            invocation: Bytes::new(),
-            op: Some(op),
-        };
+        let command = ShardCommand { invocation: Bytes::new(), op: Some(op) };
         command.encode_to_vec().into()
     }
 }

@@ -68,21 +68,12 @@ impl Object {
 
 impl Extent {
     pub(crate) fn of_one(number: u64, time_ms: u64) -> Extent {
-        Extent {
-            first: number,
-            end: number + 1,
-            oldest_ms: time_ms,
-            newest_ms: time_ms,
-        }
+        Extent { first: number, end: number + 1, oldest_ms: time_ms, newest_ms: time_ms }
     }
 
     /// Extends it to the end of a later one.
     pub(crate) fn with(self, later: Extent) -> Extent {
-        Extent {
-            end: later.end,
-            newest_ms: later.newest_ms,
-            ..self
-        }
+        Extent { end: later.end, newest_ms: later.newest_ms, ..self }
     }
 
     /// Whether it has nothing for a reader that starts at this number and time.

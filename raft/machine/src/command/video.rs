@@ -246,12 +246,7 @@ pub(crate) struct Interval {
 
 impl Select {
     /// Every fragment.
-    pub const ALL: Select = Select::of(
-        [Interval {
-            min: 0,
-            max: u64::MAX,
-        }; 5],
-    );
+    pub const ALL: Select = Select::of([Interval { min: 0, max: u64::MAX }; 5]);
 
     /// Narrows it by position.
     pub fn positions(mut self, range: impl RangeBounds<u64>) -> Select {
@@ -285,13 +280,7 @@ impl Select {
 
     /// The narrowest selection that has this row.
     pub(crate) fn only(row: &Fragment) -> Select {
-        let keys = [
-            row.position,
-            row.number,
-            row.server_ms,
-            row.producer_ms,
-            row.elapsed_ms,
-        ];
+        let keys = [row.position, row.number, row.server_ms, row.producer_ms, row.elapsed_ms];
         Select::of(keys.map(|key| Interval { min: key, max: key }))
     }
 
@@ -311,23 +300,11 @@ impl Select {
     }
 
     const fn of([positions, numbers, server_ms, producer_ms, elapsed_ms]: [Interval; 5]) -> Select {
-        Select {
-            positions,
-            numbers,
-            server_ms,
-            producer_ms,
-            elapsed_ms,
-        }
+        Select { positions, numbers, server_ms, producer_ms, elapsed_ms }
     }
 
     fn intervals(&self) -> [Interval; 5] {
-        [
-            self.positions,
-            self.numbers,
-            self.server_ms,
-            self.producer_ms,
-            self.elapsed_ms,
-        ]
+        [self.positions, self.numbers, self.server_ms, self.producer_ms, self.elapsed_ms]
     }
 }
 
@@ -339,9 +316,7 @@ impl Interval {
             Bound::Unbounded => Some(widest),
         };
         let min = inclusive(range.start_bound(), 1, 0);
-        let (min, max) = min
-            .zip(inclusive(range.end_bound(), -1, u64::MAX))
-            .unwrap_or((1, 0));
+        let (min, max) = min.zip(inclusive(range.end_bound(), -1, u64::MAX)).unwrap_or((1, 0));
         (self.min, self.max) = (self.min.max(min), self.max.min(max));
     }
 }

@@ -113,10 +113,7 @@ impl Events {
         if !required_level(MachineKind::Events, command).is_met_by(self.level) {
             return Reply::Unintelligible;
         }
-        let Ok(EventsCommand {
-            invocation,
-            op: Some(op),
-        }) = EventsCommand::decode(command.clone())
+        let Ok(EventsCommand { invocation, op: Some(op) }) = EventsCommand::decode(command.clone())
         else {
             return Reply::Unintelligible;
         };
@@ -198,12 +195,8 @@ impl Events {
                 });
             }
             let sequencer = sequencers.next().unwrap_or(self.entries.count() + 1);
-            let number = self.entries.push(Entry {
-                event,
-                sequencer,
-                lease_end_ms: 0,
-                overlaps: false,
-            });
+            let number =
+                self.entries.push(Entry { event, sequencer, lease_end_ms: 0, overlaps: false });
             self.index(number);
         }
     }
@@ -246,10 +239,7 @@ impl Events {
             true => (&mut self.intents, &entry.event.object),
             false => (&mut self.waiting, &entry.event.destination),
         };
-        if index
-            .get_mut(key)
-            .is_some_and(|all| all.remove(&number) && all.is_empty())
-        {
+        if index.get_mut(key).is_some_and(|all| all.remove(&number) && all.is_empty()) {
             index.remove(key);
         }
     }

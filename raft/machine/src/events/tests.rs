@@ -11,34 +11,20 @@ struct Restarting {
 
 impl Restarting {
     fn new() -> Restarting {
-        Restarting {
-            machine: Machine::new(MachineKind::Events),
-            saved: BTreeMap::new(),
-        }
+        Restarting { machine: Machine::new(MachineKind::Events), saved: BTreeMap::new() }
     }
 
     fn apply(&mut self, now_ms: u64, invocation: &'static [u8], op: EventsOp) -> u64 {
-        let command = EventsCommand {
-            invocation: invocation.into(),
-            op: Some(op),
-        };
+        let command = EventsCommand { invocation: invocation.into(), op: Some(op) };
         let commands = vec![command.encode_to_vec().into()];
-        let mut replies = self.machine.apply(&Batch {
-            now_ms,
-            commands,
-            ..Batch::default()
-        });
+        let mut replies = self.machine.apply(&Batch { now_ms, commands, ..Batch::default() });
         let delta = self.machine.take_delta();
         self.saved.retain(|key, _| !delta.deletes.contains(key));
-        self.saved
-            .extend(delta.puts.iter().map(|row| (row.key.clone(), row.value.encode())));
+        self.saved.extend(delta.puts.iter().map(|row| (row.key.clone(), row.value.encode())));
         let loaded = Machine::load(MachineKind::Events, self.saved.clone()).unwrap();
         assert_eq!(loaded.digest(), self.machine.digest());
         assert_eq!(loaded.stored_bytes(), self.machine.stored_bytes());
-        assert_eq!(
-            loaded.next_rows(&mut loaded.scan(), usize::MAX).len(),
-            self.saved.len()
-        );
+        assert_eq!(loaded.next_rows(&mut loaded.scan(), usize::MAX).len(), self.saved.len());
         self.machine = loaded;
         replies.remove(0).into_message::<EventsReply>().unwrap().first
     }
@@ -46,8 +32,7 @@ impl Restarting {
     /// The state and the sequencer of each waiting event.
     fn waiting(&self) -> Vec<(&str, u64)> {
         let all = self.machine.as_events().unwrap().waiting_for("queue");
-        all.map(|(_, entry)| (entry.event.state.as_str(), entry.sequencer))
-            .collect()
+        all.map(|(_, entry)| (entry.event.state.as_str(), entry.sequencer)).collect()
     }
 }
 
@@ -61,9 +46,7 @@ fn event(state: &str) -> Event {
 }
 
 fn begin() -> EventsOp {
-    EventsOp::Begin(Begin {
-        intents: vec![event("")],
-    })
+    EventsOp::Begin(Begin { intents: vec![event("")] })
 }
 
 fn commit(intent: u64, state: &str, sequencers: &[u64]) -> EventsOp {
@@ -126,13 +109,7 @@ fn a_lost_writer_does_not_repeat_the_event_of_its_retry() {
 #[test]
 fn a_full_backlog_throttles_only_its_destination() {
     let mut events = Events::new();
-    events.commit(
-        Millis(1),
-        Commit {
-            events: vec![event("a"); BACKLOG_MAX],
-            ..Commit::default()
-        },
-    );
+    events.commit(Millis(1), Commit { events: vec![event("a"); BACKLOG_MAX], ..Commit::default() });
     assert_eq!(events.begin(Millis(1), vec![event("")]), 0);
     assert_ne!(events.begin(Millis(1), vec![Event::default()]), 0);
 }
@@ -142,13 +119,7 @@ fn overlapping_writes_commit_only_with_sequencers() {
     let mut group = Restarting::new();
     let [early, late] = [(); 2].map(|()| group.apply(1, b"", begin()));
     group.apply(1, b"", commit(late, "in doubt", &[]));
-    let reserved = group.apply(
-        1,
-        b"",
-        EventsOp::Reserve(Numbers {
-            numbers: vec![late],
-        }),
-    );
+    let reserved = group.apply(1, b"", EventsOp::Reserve(Numbers { numbers: vec![late] }));
     group.apply(1, b"", commit(late, "current", &[reserved]));
     group.apply(1, b"", commit(early, "in doubt", &[]));
     group.apply(1, b"", commit(early, "replaced", &[early]));

@@ -57,28 +57,17 @@ mod tests {
     fn versions_come_back() {
         let read = |text: &str| {
             let Ok(version) = text.parse::<NodeVersion>();
-            (
-                version.release.clone(),
-                version.level,
-                version.held,
-                version.to_string(),
-            )
+            (version.release.clone(), version.level, version.held, version.to_string())
         };
-        for (text, level, held) in [
-            ("0.2.0+level.8", Level::EIGHT, false),
-            ("0.2.0+level.12.held", Level(12), true),
-        ] {
+        for (text, level, held) in
+            [("0.2.0+level.8", Level::EIGHT, false), ("0.2.0+level.12.held", Level(12), true)]
+        {
             let release = text.split('+').next().unwrap_or_default().to_owned();
             assert_eq!(read(text), (release, level, held, text.to_owned()));
         }
-        for foreign in [
-            "",
-            "0.1.0",
-            "0.1.0+build.7",
-            "0.1.0+level",
-            "0.1.0+level.x.held",
-            "0.1.0+held",
-        ] {
+        for foreign in
+            ["", "0.1.0", "0.1.0+build.7", "0.1.0+level", "0.1.0+level.x.held", "0.1.0+held"]
+        {
             assert_eq!(read(foreign).1, Level::ZERO, "{foreign}");
             assert!(!read(foreign).2, "{foreign}");
         }

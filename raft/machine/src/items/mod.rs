@@ -157,13 +157,7 @@ impl Items {
         let number = own.unwrap_or(self.last + 1);
         self.take(number);
         self.version += 1;
-        let item = Item {
-            key,
-            alias,
-            value,
-            version: self.version,
-            number,
-        };
+        let item = Item { key, alias, value, version: self.version, number };
         self.add(item.clone())?;
         Some(item)
     }
@@ -215,15 +209,11 @@ fn limits(level: Level, remember_bytes: u64) -> Limits {
 }
 
 fn reply(answer: ItemsAnswer) -> Reply {
-    Reply::of(ItemsReply {
-        answer: Some(answer),
-    })
+    Reply::of(ItemsReply { answer: Some(answer) })
 }
 
 fn conflict(item: Option<&Item>) -> ItemsAnswer {
-    ItemsAnswer::Conflict(Conflict {
-        item: item.cloned(),
-    })
+    ItemsAnswer::Conflict(Conflict { item: item.cloned() })
 }
 
 fn key(bytes: &Bytes) -> Option<Key> {
@@ -256,9 +246,7 @@ impl StateMachine for Items {
     }
 
     fn adds_bytes(&self, command: &Bytes) -> bool {
-        let op = ItemsCommand::decode(command.clone())
-            .ok()
-            .and_then(|command| command.op);
+        let op = ItemsCommand::decode(command.clone()).ok().and_then(|command| command.op);
         op.is_some_and(|op| match op {
             // With another version it is a conflict, or the retry of a write that was done.
             ItemsOp::Put(put) => {

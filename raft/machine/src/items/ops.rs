@@ -25,11 +25,7 @@ impl Items {
     /// After a conflict it would read the items again, and change them a second time.
     pub(super) fn write_once(&mut self, write: WriteItems) -> Option<ItemsAnswer> {
         let invocation = idempotency::key(&write.invocation);
-        let parameters = Parameters(if self.level >= Level::NINE {
-            write.parameters
-        } else {
-            0
-        });
+        let parameters = Parameters(if self.level >= Level::NINE { write.parameters } else { 0 });
         if let Some(first) = invocation.and_then(|key| self.invocations.get(&key)) {
             return Some(match first.0 == 0 || *first == parameters {
                 true => ItemsAnswer::Done(Done {}),
@@ -105,10 +101,7 @@ impl Items {
     /// Returns `None` for a write or a malformed key.
     pub(super) fn found(&self, op: &ItemsOp) -> Option<ItemsAnswer> {
         let found = match op {
-            ItemsOp::Read(read) => Found {
-                items: self.read(read)?,
-                ..Found::default()
-            },
+            ItemsOp::Read(read) => Found { items: self.read(read)?, ..Found::default() },
             ItemsOp::List(list) => self.list(list)?,
             _ => return None,
         };
@@ -166,10 +159,7 @@ impl Remember for Parameters {
         }
         let digest = bytes[..].try_into().map(u64::from_le_bytes).ok();
         let damaged = || LoadError::Damaged("a cached write has no valid digest".into());
-        digest
-            .filter(|digest| *digest != 0)
-            .map(Parameters)
-            .ok_or_else(damaged)
+        digest.filter(|digest| *digest != 0).map(Parameters).ok_or_else(damaged)
     }
 
     fn heap_bytes(&self) -> u64 {

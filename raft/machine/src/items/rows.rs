@@ -80,9 +80,7 @@ impl Items {
 
     fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
         let numbers = numbers.start..numbers.end.max(numbers.start);
-        self.by_number
-            .range(numbers)
-            .map(|(number, item)| (*number, row(item)))
+        self.by_number.range(numbers).map(|(number, item)| (*number, row(item)))
     }
 
     /// Changes of the first items that were touched.

@@ -42,10 +42,7 @@ fn read(items: &mut Machine, read: ReadItems) -> Vec<u8> {
 }
 
 fn all() -> ReadItems {
-    ReadItems {
-        max: 10,
-        ..ReadItems::default()
-    }
+    ReadItems { max: 10, ..ReadItems::default() }
 }
 
 #[test]
@@ -76,17 +73,10 @@ fn items_are_read_by_key_or_in_the_order_in_which_they_came() {
         put(&mut items, key, key, 0).unwrap();
     }
     assert_eq!(read(&mut items, all()), [3, 1, 2]);
-    let page = ReadItems {
-        after: 1,
-        max: 1,
-        ..ReadItems::default()
-    };
+    let page = ReadItems { after: 1, max: 1, ..ReadItems::default() };
     assert_eq!(read(&mut items, page), [1]);
     for (key, found) in [(2, vec![2]), (4, vec![])] {
-        let one = ReadItems {
-            key: name(key),
-            ..ReadItems::default()
-        };
+        let one = ReadItems { key: name(key), ..ReadItems::default() };
         assert_eq!(read(&mut items, one), found);
     }
 }
@@ -95,15 +85,9 @@ fn items_are_read_by_key_or_in_the_order_in_which_they_came() {
 fn a_key_has_16_bytes() {
     let mut items = Machine::new(MachineKind::Items);
     for key in [&b""[..], b"short"] {
-        let put = PutItem {
-            key: Bytes::from_static(key),
-            ..PutItem::default()
-        };
+        let put = PutItem { key: Bytes::from_static(key), ..PutItem::default() };
         let commands = vec![set_level(Level::LATEST), ItemsCommand::encoded(ItemsOp::Put(put))];
-        let replies = items.apply(&Batch {
-            commands,
-            ..Batch::default()
-        });
+        let replies = items.apply(&Batch { commands, ..Batch::default() });
         assert!(matches!(replies[1], Reply::Unintelligible), "{replies:?}");
     }
 }
@@ -125,10 +109,7 @@ fn rows_that_contradict_each_other_are_rejected() {
     };
     assert!(changed(&|rows| drop(rows.remove(0))), "without the meta row");
     assert!(changed(&|rows| rows.push(rows[2].clone())), "an item twice");
-    assert!(
-        changed(&|rows| rows[1].1 = rows[2].1.clone()),
-        "under another's number"
-    );
+    assert!(changed(&|rows| rows[1].1 = rows[2].1.clone()), "under another's number");
     assert!(changed(&|rows| rows[1].1 = Bytes::new()), "without a key");
 }
 
@@ -166,27 +147,13 @@ fn several_items_are_written_or_none() {
     assert_eq!(key_of_conflict(&answer), Some(1));
     assert_eq!(read(&mut items, all()), [2, 1]);
     // The versions are those of the writes, in their order.
-    assert_eq!(
-        write(&mut items, &[(2, 1, None), (1, 2, Some(2)), (4, 0, None)], 9),
-        done
-    );
+    assert_eq!(write(&mut items, &[(2, 1, None), (1, 2, Some(2)), (4, 0, None)], 9), done);
     assert_eq!(read(&mut items, all()), [1]);
     assert_eq!(key_of_conflict(&write(&mut items, &[(2, 1, None)], 9)), None);
-    let stays = ItemWrite {
-        key: name(1),
-        version: 3,
-        stays: true,
-        value: None,
-    };
+    let stays = ItemWrite { key: name(1), version: 3, stays: true, value: None };
     let stays = |version| {
-        let writes = vec![ItemWrite {
-            version,
-            ..stays.clone()
-        }];
-        ItemsOp::Write(WriteItems {
-            writes,
-            ..WriteItems::default()
-        })
+        let writes = vec![ItemWrite { version, ..stays.clone() }];
+        ItemsOp::Write(WriteItems { writes, ..WriteItems::default() })
     };
     assert_eq!(apply(&mut items, stays(3)), done);
     assert_eq!(key_of_conflict(&apply(&mut items, stays(2))), Some(1));
@@ -211,11 +178,7 @@ fn items_are_listed_in_the_order_of_their_keys() {
     for key in [7, 3, 5, 1] {
         put(&mut items, key, key, 0).unwrap();
     }
-    let list = |first, last, max| ListItems {
-        first: name(first),
-        last: name(last),
-        max,
-    };
+    let list = |first, last, max| ListItems { first: name(first), last: name(last), max };
     for (asked, keys, more) in [
         (list(0, 255, 9), vec![1, 3, 5, 7], false),
         (list(0, 255, 2), vec![1, 3], true),
@@ -228,31 +191,18 @@ fn items_are_listed_in_the_order_of_their_keys() {
         let ItemsAnswer::Found(found) = apply(&mut items, op) else {
             panic!("items are found");
         };
-        assert_eq!(
-            found.items.iter().map(|item| item.key[0]).collect::<Vec<_>>(),
-            keys
-        );
+        assert_eq!(found.items.iter().map(|item| item.key[0]).collect::<Vec<_>>(), keys);
         assert_eq!(found.more, more);
         assert_eq!(looked.answer, Some(ItemsAnswer::Found(found)));
     }
     let remove = ItemsOp::Remove(RemoveItem { key: name(1) });
-    assert!(
-        items
-            .as_items()
-            .unwrap()
-            .look(&ItemsCommand::encoded(remove))
-            .is_none()
-    );
+    assert!(items.as_items().unwrap().look(&ItemsCommand::encoded(remove)).is_none());
 }
 
 /// Whether an item is there after this: it is created, removed, and the first write comes again.
 fn comes_back(level: Level, pause_ms: u64) -> bool {
     let create = ItemsOp::Write(WriteItems {
-        writes: vec![ItemWrite {
-            key: name(1),
-            value: Some(Bytes::new()),
-            ..ItemWrite::default()
-        }],
+        writes: vec![ItemWrite { key: name(1), value: Some(Bytes::new()), ..ItemWrite::default() }],
         items_max: 1,
         bytes_max: 1,
         invocation: name(9),
@@ -277,10 +227,7 @@ fn comes_back(level: Level, pause_ms: u64) -> bool {
 #[test]
 fn a_repeated_write_takes_effect_once_although_its_item_has_changed() {
     assert!(!comes_back(Level::EIGHT, 299_999));
-    assert!(
-        comes_back(Level::EIGHT, 300_000),
-        "it is forgotten after five minutes"
-    );
+    assert!(comes_back(Level::EIGHT, 300_000), "it is forgotten after five minutes");
     assert!(!comes_back(Level::NINE, 599_999));
     assert!(comes_back(Level::NINE, 600_000));
 }
@@ -293,11 +240,7 @@ fn work_wakes_the_leader_and_prevents_parking() {
     assert!(may_park(&items) && items.take_wakes().is_empty());
     let key = Bytes::from(WORK_PREFIX.repeat(4));
     for version in [0, 2] {
-        let put = PutItem {
-            key: key.clone(),
-            version,
-            ..PutItem::default()
-        };
+        let put = PutItem { key: key.clone(), version, ..PutItem::default() };
         apply(&mut items, ItemsOp::Put(put));
         assert_eq!(items.take_wakes(), [Wake::WorkItem].into());
     }

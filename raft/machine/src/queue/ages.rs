@@ -148,9 +148,7 @@ impl Ages {
         let before = self.late_blocks.range(..last + u64::from(whole));
         before.for_each(|(_, states)| counted.add(*states));
         if !whole {
-            let rest = self
-                .late
-                .range((Millis(last * LATE_BLOCK_MS), 0)..=(until, u64::MAX));
+            let rest = self.late.range((Millis(last * LATE_BLOCK_MS), 0)..=(until, u64::MAX));
             let states = rest.filter_map(|(_, sequence)| late(*sequence));
             states.for_each(|state| counted.change(state, 1));
         }
@@ -164,10 +162,7 @@ impl Ages {
 
     /// Like `ranges`, without blocks that have nothing newer than `until`.
     pub(super) fn ranges_after(&self, until: Millis) -> impl Iterator<Item = Range<u64>> {
-        let younger = self
-            .blocks
-            .iter()
-            .skip_while(move |(_, block)| block.newest <= until);
+        let younger = self.blocks.iter().skip_while(move |(_, block)| block.newest <= until);
         younger.map(|(number, _)| range(*number))
     }
 
@@ -200,9 +195,7 @@ impl StateCounts {
             MessageState::InFlight(_) => &mut self.in_flight,
             MessageState::Leaving => return,
         };
-        *count = count
-            .checked_add_signed(difference)
-            .expect("each message is counted once");
+        *count = count.checked_add_signed(difference).expect("each message is counted once");
     }
 }
 

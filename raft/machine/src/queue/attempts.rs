@@ -79,13 +79,8 @@ impl Queue {
         if receipts.is_empty() {
             return None;
         }
-        receipts
-            .iter()
-            .for_each(|receipt| self.end_timer(receipt.sequence));
-        if !receipts
-            .iter()
-            .all(|receipt| self.is_untouched(receipt, &receipts))
-        {
+        receipts.iter().for_each(|receipt| self.end_timer(receipt.sequence));
+        if !receipts.iter().all(|receipt| self.is_untouched(receipt, &receipts)) {
             return Some(QueueAnswer::Rejected(Outcome::AttemptNotRetryable.into()));
         }
         let visible = receipts.iter().filter(|receipt| !self.is_held_by(receipt));
@@ -107,9 +102,7 @@ impl Queue {
             self.backlog.put(receipt.sequence, state);
             Some(delivered)
         });
-        Some(QueueAnswer::Received(Received {
-            messages: messages.collect(),
-        }))
+        Some(QueueAnswer::Received(Received { messages: messages.collect() }))
     }
 
     /// Caches the deliveries of a new attempt.
@@ -163,9 +156,7 @@ struct AttemptRecord {
 
 impl Remember for Attempt {
     fn to_bytes(&self) -> Bytes {
-        let record = AttemptRecord {
-            receipts: self.receipts.to_vec(),
-        };
+        let record = AttemptRecord { receipts: self.receipts.to_vec() };
         record.encode_to_vec().into()
     }
 
@@ -176,8 +167,6 @@ impl Remember for Attempt {
     fn from_bytes(bytes: &Bytes) -> Result<Attempt, LoadError> {
         let record = AttemptRecord::decode(bytes.clone())
             .map_err(|error| LoadError::undecodable(tables::ATTEMPTS, error))?;
-        Ok(Attempt {
-            receipts: record.receipts.into(),
-        })
+        Ok(Attempt { receipts: record.receipts.into() })
     }
 }

@@ -32,11 +32,7 @@ pub(super) enum CachedReply {
     /// The reply to a send.
     Sent(Box<[Original]>),
     /// From level 17, the reply to a send without duplicates. Its ids are derived again.
-    SentRun {
-        context: ApplyContext,
-        first: u64,
-        count: u8,
-    },
+    SentRun { context: ApplyContext, first: u64, count: u8 },
     /// The deliveries of a receive.
     Received(Box<[Receipt]>),
     /// The reply to a selection.
@@ -81,11 +77,7 @@ impl CachedReply {
         };
         let (first, count) = (added.start, u8::try_from(added.end - added.start).ok()?);
         let is_run = count > 1 && sent.entries.len() == usize::from(count);
-        is_run.then_some(CachedReply::SentRun {
-            context,
-            first,
-            count,
-        })
+        is_run.then_some(CachedReply::SentRun { context, first, count })
     }
 
     /// Rebuilds the first reply, if it matches this operation. `held` returns a delivery that is
@@ -97,28 +89,17 @@ impl CachedReply {
     ) -> Option<QueueAnswer> {
         match (self, op) {
             (CachedReply::SentOne(sent), QueueOp::Send(_) | QueueOp::Fence(_)) => {
-                Some(QueueAnswer::Sent(Sent {
-                    entries: vec![sent.into()],
-                }))
+                Some(QueueAnswer::Sent(Sent { entries: vec![sent.into()] }))
             }
             (CachedReply::Sent(sent), QueueOp::Send(_) | QueueOp::Fence(_)) => {
                 Some(QueueAnswer::Sent(Sent {
                     entries: sent.iter().map(SentEntry::from).collect(),
                 }))
             }
-            (
-                &CachedReply::SentRun {
-                    context,
-                    first,
-                    count,
-                },
-                _,
-            ) => {
-                let originals =
-                    (first..first.saturating_add(count.into())).map(|sequence| Original {
-                        id: message_id(context.seed, context.now, sequence),
-                        sequence,
-                    });
+            (&CachedReply::SentRun { context, first, count }, _) => {
+                let originals = (first..first.saturating_add(count.into())).map(|sequence| {
+                    Original { id: message_id(context.seed, context.now, sequence), sequence }
+                });
                 CachedReply::Sent(originals.collect()).again(op, held)
             }
             (CachedReply::Fenced, QueueOp::Send(_) | QueueOp::Fence(_)) => {
@@ -135,13 +116,9 @@ impl CachedReply {
                 | QueueOp::UndoReceive(_)
                 | QueueOp::Purge(_)
                 | QueueOp::Configure(_),
-            ) => Some(QueueAnswer::Outcomes(Outcomes {
-                outcomes: outcomes.to_vec(),
-            })),
+            ) => Some(QueueAnswer::Outcomes(Outcomes { outcomes: outcomes.to_vec() })),
             (CachedReply::Selected(entries), QueueOp::Select(_)) => {
-                Some(QueueAnswer::Selected(Selected {
-                    entries: entries.to_vec(),
-                }))
+                Some(QueueAnswer::Selected(Selected { entries: entries.to_vec() }))
             }
             _ => None,
         }
@@ -160,10 +137,7 @@ impl CachedReply {
 fn original(entry: &SentEntry) -> Original {
     let mut id = MessageId::default();
     id.copy_from_slice(&entry.message_id);
-    Original {
-        id,
-        sequence: entry.sequence,
-    }
+    Original { id, sequence: entry.sequence }
 }
 
 /// The encoded form. Exactly one kind is set, and its lists run in parallel.
@@ -211,11 +185,7 @@ impl Remember for CachedReply {
                 record.kind = 3;
                 record.outcomes = outcomes.to_vec();
             }
-            &CachedReply::SentRun {
-                context,
-                first,
-                count,
-            } => {
+            &CachedReply::SentRun { context, first, count } => {
                 record.kind = 6;
                 record.sequences = vec![context.seed, context.now.0, first, count.into()];
             }
@@ -245,11 +215,7 @@ impl Remember for CachedReply {
         if let (6, &[seed, now, first, count @ 0..=255]) = (record.kind, &record.sequences[..]) {
             let (now, count) = (Millis(now), count as u8);
             let context = ApplyContext { now, seed };
-            return Ok(CachedReply::SentRun {
-                context,
-                first,
-                count,
-            });
+            return Ok(CachedReply::SentRun { context, first, count });
         }
         let sequences = record.sequences.into_iter();
         match record.kind {
@@ -268,9 +234,7 @@ impl Remember for CachedReply {
             3 => Ok(CachedReply::Outcomes(record.outcomes.into())),
             4 => Ok(CachedReply::Fenced),
             5 => Ok(CachedReply::Selected(record.selected.into())),
-            1 | 2 | 6 => Err(LoadError::Damaged(
-                "a cached reply's lists differ in length".into(),
-            )),
+            1 | 2 | 6 => Err(LoadError::Damaged("a cached reply's lists differ in length".into())),
             0 => Err(LoadError::Damaged("a cached reply has no kind".into())),
             kind => Err(LoadError::TooNew(format!(
                 "a cached reply of kind {kind}, and this version knows 1 to 6"

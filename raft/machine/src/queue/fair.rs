@@ -141,10 +141,7 @@ impl Ready {
 
     /// The number of a tenant's messages.
     pub(super) fn count_of(&self, name: &str) -> usize {
-        let tenant = self
-            .tenants
-            .as_ref()
-            .and_then(|tenants| tenants.by_name.get(name));
+        let tenant = self.tenants.as_ref().and_then(|tenants| tenants.by_name.get(name));
         tenant.map_or(0, |tenant| tenant.ready.len() + tenant.in_flight + tenant.delayed)
     }
 
@@ -156,10 +153,7 @@ impl Ready {
             let Some(tenant) = tenants.by_name.get(name) else {
                 continue;
             };
-            let usage = Usage {
-                in_flight: tenant.in_flight,
-                recent: *recent,
-            };
+            let usage = Usage { in_flight: tenant.in_flight, recent: *recent };
             if usage.is_noisy(in_flight) {
                 names.push(name.to_string());
                 counts.visible += tenant.ready.len() as u64;
@@ -172,9 +166,7 @@ impl Ready {
 
     /// The tenants of the last deliveries, for a row: [`self`].
     pub(super) fn recent(&self) -> Vec<String> {
-        self.tenants
-            .as_ref()
-            .map_or_else(Vec::new, |tenants| tenants.recent.names())
+        self.tenants.as_ref().map_or_else(Vec::new, |tenants| tenants.recent.names())
     }
 
     /// Restores the result of [`Ready::recent`].
@@ -196,11 +188,7 @@ struct Contender<'a> {
 impl<'a> Contender<'a> {
     fn new(ready: &'a Sequences, usage: Option<Usage>) -> Contender<'a> {
         let mut later = ready.iter();
-        Contender {
-            next: later.next(),
-            later,
-            usage,
-        }
+        Contender { next: later.next(), later, usage }
     }
 
     /// The lowest goes first: noisy or not, then what a noisy tenant takes up, then age.
@@ -274,10 +262,7 @@ impl Tenants {
         let names = names.filter(|name| !passed_over.iter().any(|passed| **passed == ***name));
         names.map(|name| {
             let tenant = self.by_name.get(name).expect("a tenant at the head has messages");
-            let usage = Usage {
-                in_flight: tenant.in_flight,
-                recent: self.recent.count(name),
-            };
+            let usage = Usage { in_flight: tenant.in_flight, recent: self.recent.count(name) };
             (&tenant.ready, usage)
         })
     }

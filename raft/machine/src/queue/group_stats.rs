@@ -51,9 +51,7 @@ impl Queue {
             noisy.visible += 1;
         }
         let by_age = self.backlog.sent_until(Millis(u64::MAX)).take(EXAMINED_MAX);
-        let oldest = by_age
-            .map(|(_, message)| message)
-            .find(|message| !is_noisy(message));
+        let oldest = by_age.map(|(_, message)| message).find(|message| !is_noisy(message));
         let next = || self.backlog.get(*self.backlog.pick_except(&names, 1).first()?);
         stats.oldest_quiet = oldest.or_else(next).map(|message| message.payload().sent());
         (stats.busy, stats.noisy) = (names.len() as u64, noisy);

@@ -153,10 +153,7 @@ impl MessageGroups {
         turn: impl Fn(u64) -> Option<Turn>,
         change: impl FnOnce(&mut MessageGroup),
     ) {
-        let group = self
-            .by_name
-            .get_mut(name)
-            .expect("the group of a message is known");
+        let group = self.by_name.get_mut(name).expect("the group of a message is known");
         let (was_ready, was_divided) = (group.ready, group.is_divided());
         self.in_flight -= usize::from(group.in_flight > 0);
         change(group);

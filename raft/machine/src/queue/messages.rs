@@ -44,12 +44,7 @@ struct ColdChunk {
 
 impl Messages {
     pub(super) fn new() -> Messages {
-        Messages {
-            hot: Pages::new(),
-            cold: BTreeMap::new(),
-            cold_len: 0,
-            cold_bytes: 0,
-        }
+        Messages { hot: Pages::new(), cold: BTreeMap::new(), cold_len: 0, cold_bytes: 0 }
     }
 
     pub(super) fn len(&self) -> usize {
@@ -97,12 +92,7 @@ impl Messages {
         summary: ChunkSummary,
         cold: Bits,
     ) {
-        let chunk = ColdChunk {
-            file,
-            summary,
-            len: cold.count() as usize,
-            cold,
-        };
+        let chunk = ColdChunk { file, summary, len: cold.count() as usize, cold };
         self.cold_len += chunk.len;
         self.cold_bytes += chunk.memory_bytes();
         let before = self.cold.insert(chunk.last(), Box::new(chunk));
@@ -195,9 +185,7 @@ impl Messages {
                 Some((sequence, chunk, index)) => {
                     Some((sequence, Cow::Owned(chunk.message(index))))
                 }
-                None => hot
-                    .next()
-                    .map(|(sequence, message)| (sequence, Cow::Borrowed(message))),
+                None => hot.next().map(|(sequence, message)| (sequence, Cow::Borrowed(message))),
             }
         })
     }

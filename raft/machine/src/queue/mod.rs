@@ -161,10 +161,7 @@ impl Queue {
             self.drop_expired(now);
             self.judged_at = now;
         }
-        let context = ApplyContext {
-            now,
-            seed: batch.seed,
-        };
+        let context = ApplyContext { now, seed: batch.seed };
         let commands = batch.commands.iter();
         commands.map(|command| self.reply(context, command)).collect()
     }
@@ -174,19 +171,13 @@ impl Queue {
             return Reply::Unintelligible;
         }
         match QueueCommand::decode(command.clone()) {
-            Ok(QueueCommand {
-                op: Some(QueueOp::Describe(describe)),
-                ..
-            }) => self.describe(&describe),
-            Ok(QueueCommand {
-                invocation,
-                op: Some(op),
-            }) => {
+            Ok(QueueCommand { op: Some(QueueOp::Describe(describe)), .. }) => {
+                self.describe(&describe)
+            }
+            Ok(QueueCommand { invocation, op: Some(op) }) => {
                 let answer = self.once(context, &invocation, op);
                 match self.complete(answer) {
-                    Ok(answer) => Reply::of(QueueReply {
-                        answer: Some(answer),
-                    }),
+                    Ok(answer) => Reply::of(QueueReply { answer: Some(answer) }),
                     Err(unread) => Reply::Pending(Box::new(unread)),
                 }
             }
@@ -203,15 +194,12 @@ impl Queue {
         if let Some(first) =
             remembered.and_then(|first| first.again(&op, |receipt| self.held(receipt)))
         {
-            self.invocations
-                .renew(&key, context.now, idempotency::RENEWED_AFTER);
+            self.invocations.renew(&key, context.now, idempotency::RENEWED_AFTER);
             return first;
         }
         // Deletes are idempotent, so they need no room in the window.
-        let worth_remembering = !matches!(
-            op,
-            QueueOp::Delete(_) | QueueOp::Configure(_) | QueueOp::SetLevel(_)
-        );
+        let worth_remembering =
+            !matches!(op, QueueOp::Delete(_) | QueueOp::Configure(_) | QueueOp::SetLevel(_));
         let first = self.next_sequence;
         let answer = self.perform(context, op);
         let run = CachedReply::of_run(&answer, context, first..self.next_sequence);

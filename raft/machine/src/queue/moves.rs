@@ -81,10 +81,7 @@ impl Moves {
     pub(super) fn load(value: Bytes) -> Result<Moves, LoadError> {
         let latest = MovesRecord::decode(value)
             .map_err(|error| LoadError::undecodable(tables::MOVES, error))?;
-        Ok(Moves {
-            latest,
-            changed: false,
-        })
+        Ok(Moves { latest, changed: false })
     }
 }
 
@@ -103,31 +100,27 @@ impl Queue {
         if command.task == self.moves.latest.task && !self.moves.latest.closed {
             for moved in command.messages {
                 if moved.sequence < self.moves.latest.end && self.is_next(moved.sequence) {
-                    self.backlog
-                        .depart(moved.sequence, GroupId(moved.target), command.task);
+                    self.backlog.depart(moved.sequence, GroupId(moved.target), command.task);
                 }
             }
             self.moves.latest.closed = command.close;
             self.moves.changed |= command.close;
         }
-        QueueAnswer::Outcomes(Outcomes {
-            outcomes: vec![Outcome::Done.into()],
-        })
+        QueueAnswer::Outcomes(Outcomes { outcomes: vec![Outcome::Done.into()] })
     }
 
     /// Whether a message may go before all others that are not its like: any that is ready on a
     /// standard queue, the first one of an open group on a FIFO queue.
     fn is_next(&self, sequence: u64) -> bool {
-        self.within_reach(sequence)
-            .is_some_and(|message| match &self.backlog.order {
-                DeliveryOrder::Standard(_) => message.state() == MessageState::Ready,
-                DeliveryOrder::Fifo(groups) => {
-                    let group = groups.get(message.payload().group());
-                    group.is_some_and(|group| {
-                        groups.is_open(group) && group.members().next() == Some(sequence)
-                    })
-                }
-            })
+        self.within_reach(sequence).is_some_and(|message| match &self.backlog.order {
+            DeliveryOrder::Standard(_) => message.state() == MessageState::Ready,
+            DeliveryOrder::Fifo(groups) => {
+                let group = groups.get(message.payload().group());
+                group.is_some_and(|group| {
+                    groups.is_open(group) && group.members().next() == Some(sequence)
+                })
+            }
+        })
     }
 
     /// How far a move task has got here; `None` if it has not begun.
@@ -170,10 +163,7 @@ impl Queue {
     /// Ready messages that were there when the latest task began.
     fn left_to_move(&self) -> impl Iterator<Item = u64> {
         let end = self.moves.latest.end;
-        let old = self
-            .backlog
-            .iter()
-            .take_while(move |(sequence, _)| *sequence < end);
+        let old = self.backlog.iter().take_while(move |(sequence, _)| *sequence < end);
         old.filter(|(_, message)| message.state() == MessageState::Ready && !self.is_stale(message))
             .map(|(sequence, _)| sequence)
     }

@@ -80,10 +80,7 @@ impl base::Outgoing for OutboxRecord {
 impl Outbox {
     /// An empty outbox whose last entry had the number `count`.
     pub(super) fn after(count: u64) -> Outbox {
-        Outbox {
-            entries: base::Outbox::after(count),
-            ..Outbox::default()
-        }
+        Outbox { entries: base::Outbox::after(count), ..Outbox::default() }
     }
 
     /// The number of entries ever added.
@@ -192,9 +189,7 @@ impl Queue {
                 self.moves.arrived(entry.task);
             }
         }
-        QueueAnswer::Outcomes(Outcomes {
-            outcomes: vec![Outcome::Done.into()],
-        })
+        QueueAnswer::Outcomes(Outcomes { outcomes: vec![Outcome::Done.into()] })
     }
 
     /// The number of the last entry that has arrived here, by origin.

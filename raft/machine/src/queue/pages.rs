@@ -21,10 +21,7 @@ struct Page<T> {
 
 impl<T> Pages<T> {
     pub(super) fn new() -> Pages<T> {
-        Pages {
-            pages: BTreeMap::new(),
-            len: 0,
-        }
+        Pages { pages: BTreeMap::new(), len: 0 }
     }
 
     pub(super) fn len(&self) -> usize {
@@ -44,11 +41,7 @@ impl<T> Pages<T> {
     /// Puts a value where there is none.
     pub(super) fn insert(&mut self, sequence: u64, value: T) {
         let (page, slot) = locate(sequence);
-        let empty = || {
-            Box::new(Page {
-                slots: std::array::from_fn(|_| None),
-            })
-        };
+        let empty = || Box::new(Page { slots: std::array::from_fn(|_| None) });
         let page = self.pages.entry(page).or_insert_with(empty);
         let before = page.slots[slot].replace(value);
         assert!(before.is_none(), "sequence {sequence} was already taken");
@@ -71,9 +64,7 @@ impl<T> Pages<T> {
         let pages = self.pages.range(locate(sequence).0..);
         let values = pages.flat_map(|(number, page)| {
             let first = number * SLOTS as u64;
-            (first..)
-                .zip(&page.slots)
-                .filter_map(|(at, slot)| Some((at, slot.as_ref()?)))
+            (first..).zip(&page.slots).filter_map(|(at, slot)| Some((at, slot.as_ref()?)))
         });
         values.skip_while(move |(at, _)| *at < sequence)
     }

@@ -28,9 +28,8 @@ impl Queue {
         };
         let all = self.backlog.sent_until(Millis(u64::MAX));
         let sent = all.map(|(_, message)| message.payload().sent());
-        let (oldest, newest) = sent.fold((u64::MAX, 0), |(oldest, newest), sent| {
-            (oldest.min(sent.0), newest.max(sent.0))
-        });
+        let (oldest, newest) = sent
+            .fold((u64::MAX, 0), |(oldest, newest), sent| (oldest.min(sent.0), newest.max(sent.0)));
         Some(ParkedMessages {
             count: counts.visible + counts.in_flight + counts.delayed,
             bytes: self.backlog.bytes(),

@@ -12,9 +12,7 @@ const INTERVAL: Millis = Millis(60 * 1000);
 
 impl Queue {
     pub(super) fn purge(&mut self, context: ApplyContext, command: &Purge) -> QueueAnswer {
-        let too_soon = self
-            .last_purge
-            .is_some_and(|last| last.after(INTERVAL) > context.now);
+        let too_soon = self.last_purge.is_some_and(|last| last.after(INTERVAL) > context.now);
         let outcome = if too_soon && !command.forced {
             Outcome::PurgeInProgress
         } else {
@@ -31,8 +29,6 @@ impl Queue {
             (self.gone_until, self.redelay) = (None, None);
             Outcome::Done
         };
-        QueueAnswer::Outcomes(Outcomes {
-            outcomes: vec![outcome.into()],
-        })
+        QueueAnswer::Outcomes(Outcomes { outcomes: vec![outcome.into()] })
     }
 }

@@ -17,13 +17,8 @@ use crate::command::queue::{
 
 impl Queue {
     pub(super) fn delete(&mut self, command: Delete) -> QueueAnswer {
-        let outcomes = command
-            .receipts
-            .iter()
-            .map(|receipt| self.delete_one(receipt).into());
-        QueueAnswer::Outcomes(Outcomes {
-            outcomes: outcomes.collect(),
-        })
+        let outcomes = command.receipts.iter().map(|receipt| self.delete_one(receipt).into());
+        QueueAnswer::Outcomes(Outcomes { outcomes: outcomes.collect() })
     }
 
     fn delete_one(&mut self, receipt: &Receipt) -> Outcome {
@@ -56,9 +51,7 @@ impl Queue {
         command: ChangeVisibility,
     ) -> QueueAnswer {
         let entries = command.entries.iter();
-        let outcomes = entries
-            .map(|entry| self.change_one(context, entry).into())
-            .collect();
+        let outcomes = entries.map(|entry| self.change_one(context, entry).into()).collect();
         QueueAnswer::Outcomes(Outcomes { outcomes })
     }
 
@@ -70,8 +63,7 @@ impl Queue {
                 if planted(Bug::ExtensionIgnored) {
                     return Outcome::Done;
                 }
-                self.backlog
-                    .change(receipt.sequence, MessageState::InFlight(until));
+                self.backlog.change(receipt.sequence, MessageState::InFlight(until));
                 Outcome::Done
             }
             Ok(()) => {
@@ -108,9 +100,7 @@ impl Queue {
 
     /// Whether the message may be invisible until then.
     fn check(&self, receipt: &Receipt, until: Millis) -> Result<(), Outcome> {
-        let message = self
-            .within_reach(receipt.sequence)
-            .ok_or(Outcome::NoSuchMessage)?;
+        let message = self.within_reach(receipt.sequence).ok_or(Outcome::NoSuchMessage)?;
         if !self.was_issued(receipt) {
             return Err(Outcome::NoSuchMessage);
         }

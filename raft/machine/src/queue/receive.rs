@@ -50,9 +50,7 @@ impl Queue {
         let until = context.now.after(visibility);
         let picked = picked.into_iter().take(room);
         let messages = picked.filter_map(|s| self.backlog.deliver(s, context.now, until));
-        let received = Received {
-            messages: messages.collect(),
-        };
+        let received = Received { messages: messages.collect() };
         self.totals.received += received.messages.len() as u64;
         if let Some(key) = attempt {
             self.remember_attempt(context, key, &received);
@@ -131,10 +129,7 @@ impl Queue {
         let missing = delivered.iter().enumerate();
         let missing = missing.filter(|(_, delivered)| delivered.message_id.is_empty());
         let missing = missing.filter_map(|(place, delivered)| Some((place, stored(delivered)?)));
-        Unread {
-            missing: missing.collect(),
-            delivered,
-        }
+        Unread { missing: missing.collect(), delivered }
     }
 
     /// An answer, or what it takes to complete it.
@@ -192,9 +187,7 @@ pub(super) struct UnreadReply(Unread);
 impl PendingReply for UnreadReply {
     fn read(&self) -> io::Result<Reply> {
         let messages = self.0.clone().read()?;
-        Ok(Reply::of(QueueReply {
-            answer: Some(QueueAnswer::Received(Received { messages })),
-        }))
+        Ok(Reply::of(QueueReply { answer: Some(QueueAnswer::Received(Received { messages })) }))
     }
 }
 
@@ -213,10 +206,7 @@ mod tests {
     #[test]
     fn message_groups_can_be_passed_over() {
         let mut queue = queue(100_000);
-        let entry = |group: &str| SendEntry {
-            group: group.to_owned(),
-            ..SendEntry::default()
-        };
+        let entry = |group: &str| SendEntry { group: group.to_owned(), ..SendEntry::default() };
         let entries = vec![entry("a"), entry("a"), entry("b")];
         apply(&mut queue, 2_000, QueueOp::Send(Send { entries }));
         let mut receive = |now_ms, passed_over: &[&str]| {

@@ -99,8 +99,7 @@ impl Queue {
 
     /// Whether a message is too old at `now`. What is on its way elsewhere may be so, and stays.
     pub(super) fn is_expired(&self, message: &Message, now: Millis) -> bool {
-        self.expired_until(now)
-            .is_some_and(|until| message.payload().sent() <= until)
+        self.expired_until(now).is_some_and(|until| message.payload().sent() <= until)
     }
 
     /// Messages that are too old at `now` but still here, the oldest first.
@@ -173,17 +172,9 @@ mod tests {
         assert_eq!(visible(&queue), 3);
 
         // A receipt of what is gone is worth nothing, be it dropped or not.
-        let receipt = Receipt {
-            sequence: MESSAGES as u64,
-            delivery: 1,
-        };
-        let entry = VisibilityEntry {
-            receipt: Some(receipt),
-            visibility_ms: 1_000,
-        };
-        let change = ChangeVisibility {
-            entries: vec![entry],
-        };
+        let receipt = Receipt { sequence: MESSAGES as u64, delivery: 1 };
+        let entry = VisibilityEntry { receipt: Some(receipt), visibility_ms: 1_000 };
+        let change = ChangeVisibility { entries: vec![entry] };
         let QueueAnswer::Outcomes(told) = apply(&mut queue, now, QueueOp::ChangeVisibility(change))
         else {
             panic!("no outcomes");
@@ -276,11 +267,7 @@ mod tests {
             sent_ms: 500,
             ..Incoming::default()
         };
-        let accept = Accept {
-            origin: 5,
-            messages: vec![imported],
-            ended_before: 0,
-        };
+        let accept = Accept { origin: 5, messages: vec![imported], ended_before: 0 };
         send(&mut queue, now, 1);
         apply(&mut queue, now, QueueOp::Accept(accept));
         apply(&mut queue, now, QueueOp::Expire(Expire {}));
@@ -296,11 +283,7 @@ mod tests {
                 op: Some(QueueOp::Purge(Purge { forced: call == 0 })),
             };
             let commands = vec![purge.encode_to_vec().into()];
-            queue.apply_batch(&Batch {
-                now_ms: 2_000,
-                commands,
-                ..Batch::default()
-            });
+            queue.apply_batch(&Batch { now_ms: 2_000, commands, ..Batch::default() });
         }
         assert_eq!(queue.invocations.len(), 1_000);
         assert_eq!(queue.backlog.len(), 0);

@@ -188,19 +188,13 @@ impl Queue {
         puts.push(Row::encoded(single_key(tables::META), &self.meta()));
         self.inbox.rows(&mut puts);
         self.moves.rows(&mut puts);
-        let delta = Delta {
-            clear: true,
-            puts,
-            deletes: Vec::new(),
-        };
+        let delta = Delta { clear: true, puts, deletes: Vec::new() };
         (delta, later)
     }
 
     fn take_messages(&mut self, delta: &mut Delta) {
         let gone = std::mem::take(&mut self.backlog.changes.gone);
-        let gone = gone
-            .into_iter()
-            .map(|sequence| numbered_key(tables::MESSAGES, sequence));
+        let gone = gone.into_iter().map(|sequence| numbered_key(tables::MESSAGES, sequence));
         delta.deletes.extend(gone);
         let touched = self.backlog.take_touched(usize::MAX).into_iter();
         delta.puts.extend(touched.map(message_row));
@@ -285,10 +279,7 @@ impl Queue {
             timers_handled: 0,
             garbage: Garbage::default(),
             wakes: BTreeSet::new(),
-            since_cut: SinceCut {
-                clear: false,
-                meta: Some(meta),
-            },
+            since_cut: SinceCut { clear: false, meta: Some(meta) },
         })
     }
 
@@ -336,9 +327,7 @@ impl Queue {
         let counts = [
             self.next_sequence.saturating_sub(changes.saved_end) as usize,
             changes.touched.len().max(changes.gone.len()),
-            self.invocations
-                .gone_entries()
-                .max(self.deduplication.gone_entries()),
+            self.invocations.gone_entries().max(self.deduplication.gone_entries()),
         ];
         self.backlog.len() + changes.gone.len() > LONG && counts.iter().any(|count| *count > LONG)
     }

@@ -52,17 +52,13 @@ impl Queue {
             }
             selected
         });
-        QueueAnswer::Selected(Selected {
-            entries: entries.collect(),
-        })
+        QueueAnswer::Selected(Selected { entries: entries.collect() })
     }
 
     fn outcomes(&self, action: Action, entries: &[SelectEntry]) -> Vec<SelectOutcome> {
         let (mut last, mut stopped_groups) = (0, BTreeSet::new());
         let outcomes = entries.iter().map(|entry| {
-            let message = self
-                .within_reach(entry.sequence)
-                .filter(|_| entry.sequence > last);
+            let message = self.within_reach(entry.sequence).filter(|_| entry.sequence > last);
             last = last.max(entry.sequence);
             let Some(message) = message else {
                 return SelectOutcome::Gone;
@@ -85,10 +81,7 @@ impl Queue {
         if state == MessageState::Leaving && !planted(Bug::RedriveRepeated) {
             return SelectOutcome::Leaving;
         }
-        let overtakes = || {
-            self.in_flight_with(entry.sequence)
-                .any(|held| held < entry.sequence)
-        };
+        let overtakes = || self.in_flight_with(entry.sequence).any(|held| held < entry.sequence);
         match action {
             Action::Redrive if state.is_in_flight_at(now) => SelectOutcome::InFlight,
             Action::Redrive if entry.target.is_none() => SelectOutcome::NoTarget,
@@ -105,15 +98,10 @@ impl Queue {
             self.backlog.put(entry.sequence, MessageState::Ready);
         }
         let id = Bytes::copy_from_slice(&message_id(!context.seed, context.now, entry.sequence));
-        let redriven = Redriven {
-            message_id: id.clone(),
-            edit: entry.edit,
-        };
+        let redriven = Redriven { message_id: id.clone(), edit: entry.edit };
         let target = GroupId(entry.target.unwrap_or_default());
         self.backlog.put(entry.sequence, MessageState::Leaving);
-        self.backlog
-            .outbox
-            .begin(entry.sequence, target, 0, Some(redriven));
+        self.backlog.outbox.begin(entry.sequence, target, 0, Some(redriven));
         id
     }
 
@@ -169,9 +157,7 @@ impl PendingReply for Undescribed {
                 attribute_bytes: sizes.sum(),
             });
         }
-        Ok(Reply::of(QueueReply {
-            answer: Some(QueueAnswer::Described(Described { messages })),
-        }))
+        Ok(Reply::of(QueueReply { answer: Some(QueueAnswer::Described(Described { messages })) }))
     }
 }
 

@@ -31,9 +31,7 @@ impl Queue {
             sent.is_duplicate = sent.sequence < next && self.level >= Level::TWELVE;
             sent
         });
-        QueueAnswer::Sent(Sent {
-            entries: entries.collect(),
-        })
+        QueueAnswer::Sent(Sent { entries: entries.collect() })
     }
 
     /// Adds a message, or finds the one that it repeats. An entry of the same command counts too.
@@ -56,18 +54,11 @@ impl Queue {
     }
 
     fn add(&mut self, context: ApplyContext, entry: &SendEntry) -> Original {
-        assert!(
-            !planted(Bug::PoisonPanics) || entry.body != POISON,
-            "a poisoned message was sent"
-        );
+        assert!(!planted(Bug::PoisonPanics) || entry.body != POISON, "a poisoned message was sent");
         let sequence = self.next_sequence;
         self.next_sequence += 1;
         self.totals.sent += 1;
-        let seed = if planted(Bug::OwnRandomness) {
-            draw()
-        } else {
-            context.seed
-        };
+        let seed = if planted(Bug::OwnRandomness) { draw() } else { context.seed };
         let id = message_id(seed, context.now, sequence);
         let payload = Payload::new(&PayloadFields {
             id,
@@ -103,10 +94,7 @@ impl Queue {
             let first = known.get_at(&key, now).map(|claim| claim.sequence);
             let is_repeated = first == Some(entry.place);
             if first.is_none() || (is_repeated && entry.renews) {
-                let claim = Original {
-                    id: MessageId::default(),
-                    sequence: entry.place,
-                };
+                let claim = Original { id: MessageId::default(), sequence: entry.place };
                 known.record(key, now, claim);
             }
             let message = known.get_at(&dedup::key(&entry.deduplication_id, None), now);
@@ -116,9 +104,7 @@ impl Queue {
                 is_repeated,
             }
         });
-        QueueAnswer::Claimed(Claimed {
-            holders: holders.collect(),
-        })
+        QueueAnswer::Claimed(Claimed { holders: holders.collect() })
     }
 
     pub(super) fn accept(&mut self, context: ApplyContext, command: Accept) -> QueueAnswer {
@@ -133,9 +119,7 @@ impl Queue {
                 self.wakes.insert(Wake::Arrived);
             }
         }
-        QueueAnswer::Outcomes(Outcomes {
-            outcomes: vec![Outcome::Done.into()],
-        })
+        QueueAnswer::Outcomes(Outcomes { outcomes: vec![Outcome::Done.into()] })
     }
 
     /// A message from another queue is not deduplicated: it was already accepted once.
@@ -181,8 +165,7 @@ impl Queue {
             changed: false,
             turn: Turn::default(),
         };
-        self.backlog
-            .add(sequence, Message::with_history(payload, history));
+        self.backlog.add(sequence, Message::with_history(payload, history));
     }
 }
 

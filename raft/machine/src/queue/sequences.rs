@@ -53,11 +53,7 @@ impl Sequences {
     }
 
     pub(super) fn iter(&self) -> Iter<'_> {
-        Iter {
-            words: self.words.iter(),
-            first: 0,
-            rest: 0,
-        }
+        Iter { words: self.words.iter(), first: 0, rest: 0 }
     }
 }
 

@@ -33,10 +33,7 @@ pub(super) fn configure(queue: &mut Queue, now_ms: u64, retention_ms: u64) {
 
 /// A batch of one command.
 pub(super) fn apply(queue: &mut Queue, now_ms: u64, op: QueueOp) -> QueueAnswer {
-    let command = QueueCommand {
-        invocation: Bytes::new(),
-        op: Some(op),
-    };
+    let command = QueueCommand { invocation: Bytes::new(), op: Some(op) };
     let mut replies = queue.apply_batch(&Batch {
         now_ms,
         seed: now_ms,
@@ -44,18 +41,13 @@ pub(super) fn apply(queue: &mut Queue, now_ms: u64, op: QueueOp) -> QueueAnswer 
         ..Batch::default()
     });
     let reply = replies.pop().expect("a reply for each command");
-    let answer = reply
-        .message::<QueueReply>()
-        .and_then(|reply| reply.answer.clone());
+    let answer = reply.message::<QueueReply>().and_then(|reply| reply.answer.clone());
     answer.unwrap_or_else(|| panic!("{reply:?}"))
 }
 
 /// So many messages, all alike.
 pub(super) fn send(queue: &mut Queue, now_ms: u64, messages: usize) {
-    let entry = SendEntry {
-        body: "m".into(),
-        ..SendEntry::default()
-    };
+    let entry = SendEntry { body: "m".into(), ..SendEntry::default() };
     let entries = vec![entry; messages];
     apply(queue, now_ms, QueueOp::Send(Send { entries }));
 }
@@ -67,11 +59,7 @@ pub(super) fn receive(
     max: u32,
     visibility_ms: u64,
 ) -> Vec<Delivered> {
-    let receive = Receive {
-        max,
-        visibility_ms,
-        ..Receive::default()
-    };
+    let receive = Receive { max, visibility_ms, ..Receive::default() };
     match apply(queue, now_ms, QueueOp::Receive(receive)) {
         QueueAnswer::Received(received) => received.messages,
         other => panic!("{other:?}"),

@@ -83,9 +83,7 @@ impl Queue {
     /// mass expiry some groups may be counted in their old state.
     pub fn visible_count(&self, now: Millis) -> u64 {
         let now = self.clock.clamp(now);
-        let due = self
-            .due(now)
-            .filter(|(_, message)| !self.is_expired(message, now));
+        let due = self.due(now).filter(|(_, message)| !self.is_expired(message, now));
         let count = match &self.backlog.order {
             DeliveryOrder::Standard(ready) => {
                 ready.len() - self.expired_places(now).ready + due.count()
@@ -137,10 +135,8 @@ impl Queue {
         total -= expired.total() as u64;
         in_flight -= expired.in_flight as u64;
         delayed -= expired.delayed as u64;
-        let due = self
-            .due(now)
-            .take(changes_max)
-            .filter(|(_, message)| !self.is_expired(message, now));
+        let due =
+            self.due(now).take(changes_max).filter(|(_, message)| !self.is_expired(message, now));
         for (_, message) in due {
             match message.state() {
                 MessageState::Ready => {}
@@ -148,11 +144,7 @@ impl Queue {
                 MessageState::Delayed(_) => delayed -= 1,
             }
         }
-        MessageCounts {
-            visible: total - in_flight - delayed,
-            in_flight,
-            delayed,
-        }
+        MessageCounts { visible: total - in_flight - delayed, in_flight, delayed }
     }
 
     /// The version of the settings in force; 0 before the first ones.
@@ -202,10 +194,7 @@ impl Queue {
         let mut held = members.clone().filter(in_flight).take(group.in_flight());
         let unlocked = gives_before || held.all(is_over);
         let mut remaining = members.filter(|message| !self.is_expired(message, now));
-        unlocked
-            && remaining
-                .next()
-                .is_some_and(|first| first.state().is_ready_at(now))
+        unlocked && remaining.next().is_some_and(|first| first.state().is_ready_at(now))
     }
 
     /// The statistics at `now`. At most `changes_max` timers that ended since the last batch are
@@ -230,10 +219,8 @@ impl Queue {
         let unanswered = timers.filter_map(|(_, sequence)| {
             let history = self.backlog.get(sequence)?.history();
             let is_in_flight = matches!(history.state, MessageState::InFlight(_));
-            (is_in_flight && !history.changed).then_some(Receipt {
-                sequence,
-                delivery: history.receive_count,
-            })
+            (is_in_flight && !history.changed)
+                .then_some(Receipt { sequence, delivery: history.receive_count })
         });
         unanswered.collect()
     }
@@ -280,27 +267,13 @@ mod tests {
         send(&mut queue, 2_000, 3);
         send(&mut queue, 3_000, 1);
         receive(&mut queue, 4_000, 2, 1_000);
-        let receipts = vec![
-            Receipt {
-                sequence: 1,
-                delivery: 1,
-            };
-            2
-        ];
+        let receipts = vec![Receipt { sequence: 1, delivery: 1 }; 2];
         apply(&mut queue, 4_500, QueueOp::Delete(Delete { receipts }));
         let stats = queue.stats(Millis(4_500), 10);
-        let totals = Totals {
-            sent: 4,
-            received: 2,
-            deleted: 1,
-            expired: 0,
-        };
+        let totals = Totals { sent: 4, received: 2, deleted: 1, expired: 0 };
         assert_eq!(stats.totals, totals);
         assert_eq!(stats.oldest_sent, Some(Millis(2_000)));
-        assert_eq!(
-            (stats.counts.visible, stats.counts.in_flight, stats.counts.delayed),
-            (2, 1, 0)
-        );
+        assert_eq!((stats.counts.visible, stats.counts.in_flight, stats.counts.delayed), (2, 1, 0));
     }
 
     #[test]
@@ -334,10 +307,7 @@ mod tests {
         let (deleted, paused, first, second) = (next(), next(), next(), next());
         let receipts = vec![deleted];
         apply(&mut queue, 2_000, QueueOp::Delete(Delete { receipts }));
-        let entries = vec![VisibilityEntry {
-            receipt: Some(paused),
-            visibility_ms: 20_000,
-        }];
+        let entries = vec![VisibilityEntry { receipt: Some(paused), visibility_ms: 20_000 }];
         let change = QueueOp::ChangeVisibility(ChangeVisibility { entries });
         apply(&mut queue, 2_000, change);
         let unanswered = |now, within| queue.unanswered(Millis(now), Millis(within));

@@ -28,22 +28,10 @@ pub(super) struct Tier {
 
 /// From "Metrics retention" in the CloudWatch User Guide.
 pub(super) const TIERS: [Tier; 4] = [
-    Tier {
-        resolution_s: 1,
-        retention_s: 3 * 3_600,
-    },
-    Tier {
-        resolution_s: 60,
-        retention_s: 15 * DAY_S,
-    },
-    Tier {
-        resolution_s: 300,
-        retention_s: 63 * DAY_S,
-    },
-    Tier {
-        resolution_s: 3_600,
-        retention_s: 455 * DAY_S,
-    },
+    Tier { resolution_s: 1, retention_s: 3 * 3_600 },
+    Tier { resolution_s: 60, retention_s: 15 * DAY_S },
+    Tier { resolution_s: 300, retention_s: 63 * DAY_S },
+    Tier { resolution_s: 3_600, retention_s: 455 * DAY_S },
 ];
 
 const BUCKETS: u64 = 64;
@@ -101,15 +89,7 @@ impl History {
     pub(super) fn add(&mut self, now_s: u64, id: u64, point: &Point) {
         for (tier, Tier { resolution_s, .. }) in TIERS.into_iter().enumerate() {
             let time_s = point.time_s - point.time_s % resolution_s;
-            self.push(
-                now_s,
-                tier,
-                id,
-                Record::Point(Point {
-                    time_s,
-                    ..point.clone()
-                }),
-            );
+            self.push(now_s, tier, id, Record::Point(Point { time_s, ..point.clone() }));
         }
     }
 
@@ -122,13 +102,8 @@ impl History {
             }
             let time_s = span.first_s - span.first_s % resolution_s;
             if tier > 0 && span.last_s - time_s < resolution_s {
-                let mut point = Point {
-                    time_s,
-                    unit: span.unit,
-                    ..Point::default()
-                };
-                span.samples(60, 0)
-                    .for_each(|sample| point.summary.merge(&sample.summary));
+                let mut point = Point { time_s, unit: span.unit, ..Point::default() };
+                span.samples(60, 0).for_each(|sample| point.summary.merge(&sample.summary));
                 self.push(now_s, tier, id, Record::Point(point));
             } else {
                 self.push(now_s, tier, id, Record::Span(span));
@@ -147,11 +122,7 @@ impl History {
         }
         let lane = lane_of(tier, id);
         let block = self.open.edit(lane, || OpenBlock {
-            extent: Extent {
-                lane,
-                oldest_s,
-                newest_s,
-            },
+            extent: Extent { lane, oldest_s, newest_s },
             opened_s: now_s,
             ..OpenBlock::default()
         });

@@ -133,9 +133,7 @@ impl StateMachine for Series {
         let now = self.clock.advance(batch.now_ms);
         self.answers.expire(now);
         let replies = batch.commands.iter().map(|command| self.reply(now, command));
-        replies
-            .map(|reply| reply.unwrap_or(Reply::Unintelligible))
-            .collect()
+        replies.map(|reply| reply.unwrap_or(Reply::Unintelligible)).collect()
     }
 
     fn adds_bytes(&self, command: &Bytes) -> bool {
@@ -181,13 +179,9 @@ impl StateMachine for Series {
         for (at, block) in self.history.sealed.take_changes() {
             match block {
                 Some((extent, payload)) => {
-                    delta
-                        .puts
-                        .extend([payload_row(at, payload), row(POINT_BLOCKS, at, extent)]);
+                    delta.puts.extend([payload_row(at, payload), row(POINT_BLOCKS, at, extent)]);
                 }
-                None => delta
-                    .deletes
-                    .extend([MESSAGES, POINT_BLOCKS].map(|t| numbered_key(t, at))),
+                None => delta.deletes.extend([MESSAGES, POINT_BLOCKS].map(|t| numbered_key(t, at))),
             }
         }
         (delta, DeferredRows::default())
@@ -200,13 +194,7 @@ impl StateMachine for Series {
     }
 
     fn scan(&self) -> ScanCursor {
-        ScanCursor::of(vec![
-            self.answers.saved_end(),
-            u64::MAX,
-            u64::MAX,
-            u64::MAX,
-            u64::MAX,
-        ])
+        ScanCursor::of(vec![self.answers.saved_end(), u64::MAX, u64::MAX, u64::MAX, u64::MAX])
     }
 
     fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
@@ -235,10 +223,7 @@ impl StateMachine for Series {
     fn parked_messages(&self, now: Millis) -> Option<ParkedMessages> {
         let is_idle = (now.0 / 1_000).saturating_sub(self.swept_s) > LARGE_IDLE_S;
         let bytes = self.history.bytes;
-        (is_idle || bytes <= SMALL_BYTES).then(|| ParkedMessages {
-            bytes,
-            ..Default::default()
-        })
+        (is_idle || bytes <= SMALL_BYTES).then(|| ParkedMessages { bytes, ..Default::default() })
     }
 
     fn memory_bytes(&self) -> u64 {
@@ -279,10 +264,7 @@ fn row(table: u8, number: u64, value: &impl Message) -> Row {
 
 fn payload_row(number: u64, payload: &Payload) -> Row {
     let value = RowValue::Message(MessageRow::block(payload.clone()));
-    Row {
-        key: numbered_key(MESSAGES, number),
-        value,
-    }
+    Row { key: numbered_key(MESSAGES, number), value }
 }
 
 fn decode<M: Message + Default>(table: u8, value: Bytes) -> Result<M, LoadError> {

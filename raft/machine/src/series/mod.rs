@@ -118,9 +118,7 @@ impl Series {
     }
 
     fn reply(&mut self, now: Millis, command: &Bytes) -> Option<Reply> {
-        required_level(MachineKind::Series, command)
-            .is_met_by(self.level)
-            .then_some(())?;
+        required_level(MachineKind::Series, command).is_met_by(self.level).then_some(())?;
         let command = SeriesCommand::decode(command.clone()).ok()?;
         let key = idempotency::key(&command.invocation);
         if let Some(key) = key
@@ -152,11 +150,7 @@ impl Series {
         }
         let is_full = !write.drops_oldest && self.history.bytes >= write.bytes_max;
         let is_out_of_session = !is_full && write.tick.is_some_and(|tick| !self.tick(now_s, tick));
-        let mut reply = SeriesReply {
-            is_full,
-            is_out_of_session,
-            ..SeriesReply::default()
-        };
+        let mut reply = SeriesReply { is_full, is_out_of_session, ..SeriesReply::default() };
         if is_full || is_out_of_session {
             return reply;
         }
@@ -222,12 +216,7 @@ impl Series {
 
     /// The value stays in its entry, because the gauge may return within the same minute.
     fn end_gauge(&mut self, id: u64, tick: Tick) {
-        if self
-            .entries
-            .values
-            .get(&id)
-            .is_some_and(|entry| entry.session == tick.session)
-        {
+        if self.entries.values.get(&id).is_some_and(|entry| entry.session == tick.session) {
             let ended = self.take_gauge(id, tick);
             self.entries.edit(id, Entry::default).gauge = ended;
         }
@@ -249,14 +238,8 @@ impl Series {
     /// A gauge's latest value, extended to its session's last tick.
     fn gauge_of(&self, entry: &Entry) -> Option<Span> {
         let span = entry.gauge?;
-        let tick_s = self
-            .sessions
-            .get(&entry.session)
-            .map_or(0, |session| session.tick_s);
-        Some(Span {
-            last_s: span.last_s.max(tick_s),
-            ..span
-        })
+        let tick_s = self.sessions.get(&entry.session).map_or(0, |session| session.tick_s);
+        Some(Span { last_s: span.last_s.max(tick_s), ..span })
     }
 
     /// The seconds since a series was last written or extended.
@@ -266,11 +249,7 @@ impl Series {
 
     /// Looks at the next entries. Moves ended gauges to the history, and forgets stale names.
     fn sweep(&mut self, now_s: u64, series_max: u64) {
-        let kept_s = if self.count >= series_max - series_max / 10 {
-            RECENT_S
-        } else {
-            LISTED_S
-        };
+        let kept_s = if self.count >= series_max - series_max / 10 { RECENT_S } else { LISTED_S };
         let mut entries = self.entries.values.range(self.sweep_from..);
         let due = entries.by_ref().take(SWEPT_MAX).filter(|(_, entry)| {
             self.idle_s(now_s, entry) > entry.gauge.map_or(kept_s, |_| SETTLED_S)
@@ -278,13 +257,7 @@ impl Series {
         let due: Vec<u64> = due.map(|(id, _)| *id).collect();
         self.sweep_from = entries.next().map_or(0, |(id, _)| *id);
         for id in due {
-            match self.take_gauge(
-                id,
-                Tick {
-                    time_s: now_s,
-                    ..Tick::default()
-                },
-            ) {
+            match self.take_gauge(id, Tick { time_s: now_s, ..Tick::default() }) {
                 Some(span) => self.history.add_span(now_s, id, span, now_s),
                 None => self.count -= self.entries.remove(id).map_or(0, |entry| entry.weight()),
             }

@@ -91,25 +91,12 @@ impl Series {
         let tier = tier_of(now_s, &range);
         let from_s = range.start_s.max(now_s.saturating_sub(TIERS[tier].retention_s));
         let lane = lane_of(tier, range.id);
-        let open = self
-            .history
-            .open
-            .values
-            .get(&lane)
-            .and_then(|block| block.runs.get(&range.id));
+        let open = self.history.open.values.get(&lane).and_then(|block| block.runs.get(&range.id));
         Source {
-            periods: Periods {
-                range,
-                from_s,
-                ..Periods::default()
-            },
+            periods: Periods { range, from_s, ..Periods::default() },
             sealed: self.history.blocks(lane, from_s, range.end_s),
             open: open.map(|run| run.bytes.clone()).unwrap_or_default(),
-            gauge: self
-                .entries
-                .values
-                .get(&range.id)
-                .and_then(|entry| self.gauge_of(entry)),
+            gauge: self.entries.values.get(&range.id).and_then(|entry| self.gauge_of(entry)),
         }
     }
 
@@ -143,9 +130,7 @@ fn tier_of(now_s: u64, range: &TimeRange) -> usize {
         let is_old = now_s.saturating_sub(range.start_s) > TIERS[tier - 1].retention_s;
         divides(range.period_s) && (is_old || divides(range.start_s) && divides(range.end_s))
     };
-    (2..TIERS.len())
-        .rfind(fits)
-        .unwrap_or(usize::from(range.period_s >= 60))
+    (2..TIERS.len()).rfind(fits).unwrap_or(usize::from(range.period_s >= 60))
 }
 
 impl FromFiles for Found {
@@ -172,10 +157,7 @@ impl FromFiles for Found {
 
 impl Source {
     fn read(&mut self, cache: &mut BTreeMap<u64, Packed>) -> io::Result<Points> {
-        let too_large = Points {
-            points: Vec::new(),
-            is_too_large: true,
-        };
+        let too_large = Points { points: Vec::new(), is_too_large: true };
         if self.sealed.len() > RANGE_BLOCKS_MAX {
             return Ok(too_large);
         }
@@ -198,15 +180,8 @@ impl Source {
             return Ok(too_large);
         }
         let points = std::mem::take(&mut periods.points).into_iter();
-        let points = points.map(|((time_s, unit), summary)| Point {
-            time_s,
-            unit,
-            summary,
-        });
-        Ok(Points {
-            points: points.collect(),
-            is_too_large: false,
-        })
+        let points = points.map(|((time_s, unit), summary)| Point { time_s, unit, summary });
+        Ok(Points { points: points.collect(), is_too_large: false })
     }
 }
 
@@ -229,10 +204,7 @@ impl Periods {
             _ => (60, Summary::merge),
         };
         let end_s = self.range.end_s;
-        for point in span
-            .samples(step_s, self.from_s)
-            .take_while(|point| point.time_s < end_s)
-        {
+        for point in span.samples(step_s, self.from_s).take_while(|point| point.time_s < end_s) {
             self.add(point, combine);
         }
     }

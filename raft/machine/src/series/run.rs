@@ -58,11 +58,7 @@ impl Span {
             let tick_s = time_s.saturating_add(step_s - TICK_S).min(self.last_s);
             let rise = tick_s.checked_sub(self.first_s)? * u64::from(self.is_rising);
             let summary = Summary::of(self.value + rise as f64, 1.0);
-            Some(Point {
-                time_s,
-                unit: self.unit,
-                summary,
-            })
+            Some(Point { time_s, unit: self.unit, summary })
         })
     }
 }
@@ -91,26 +87,14 @@ impl Record {
         let head = |unit: u32, form: u64| u64::from(unit) << 2 | form;
         match self {
             Record::Span(span) => {
-                let form = if span.is_rising {
-                    RISING_SPAN
-                } else {
-                    CONSTANT_SPAN
-                };
+                let form = if span.is_rising { RISING_SPAN } else { CONSTANT_SPAN };
                 put(&[span.first_s, head(span.unit, form)]);
                 put(&[span.last_s - span.first_s, float(span.value)]);
             }
             Record::Point(point) if point.summary == Summary::of(point.summary.sum, 1.0) => {
-                put(&[
-                    point.time_s,
-                    head(point.unit, ONE_SAMPLE),
-                    float(point.summary.sum),
-                ]);
+                put(&[point.time_s, head(point.unit, ONE_SAMPLE), float(point.summary.sum)]);
             }
-            Record::Point(Point {
-                time_s,
-                unit,
-                summary,
-            }) => {
+            Record::Point(Point { time_s, unit, summary }) => {
                 put(&[*time_s, head(*unit, SUMMARY)]);
                 put(&[summary.count, summary.sum, summary.min, summary.max].map(float));
                 put(&[summary.shift.into(), summary.bins.len() as u64]);
@@ -138,10 +122,7 @@ impl Record {
                 let mut key = 0_i32;
                 for _ in 0..next()? {
                     key = key.wrapping_add(next()? as i32);
-                    summary.bins.push(Bin {
-                        key,
-                        count: float(next()?),
-                    });
+                    summary.bins.push(Bin { key, count: float(next()?) });
                 }
                 summary
             }
@@ -157,10 +138,6 @@ impl Record {
                 }));
             }
         };
-        Some(Record::Point(Point {
-            time_s,
-            unit,
-            summary,
-        }))
+        Some(Record::Point(Point { time_s, unit, summary }))
     }
 }

@@ -20,14 +20,7 @@ impl Summary {
 
     /// Samples of unknown values. They have percentiles only if `min` equals `max`.
     pub fn of_statistics(count: f64, sum: f64, min: f64, max: f64) -> Summary {
-        Summary {
-            count,
-            sum,
-            min,
-            max,
-            bins: Vec::new(),
-            shift: 0,
-        }
+        Summary { count, sum, min, max, bins: Vec::new(), shift: 0 }
     }
 
     /// Adds the samples of `other`.
@@ -53,14 +46,7 @@ impl Summary {
         }
         let (count, sum) = (self.count + other.count, self.sum + other.sum);
         // Platforms differ in which of 0 and -0 is the minimum. Adding 0 turns both into 0.
-        *self = Summary {
-            count,
-            sum,
-            min: min + 0.0,
-            max: max + 0.0,
-            bins,
-            shift,
-        };
+        *self = Summary { count, sum, min: min + 0.0, max: max + 0.0, bins, shift };
     }
 
     /// The nearest-rank percentile, for `percent` from 0 to 100. `None` if the values are unknown.
@@ -108,18 +94,9 @@ impl Summary {
     }
 
     fn bins_at(&self, shift: u32) -> impl Iterator<Item = Bin> {
-        let only = Bin {
-            key: key_of(self.min) >> shift,
-            count: self.count,
-        };
-        let widened = move |bin: &Bin| Bin {
-            key: bin.key >> (shift - self.shift),
-            ..*bin
-        };
-        self.bins
-            .iter()
-            .map(widened)
-            .chain(self.bins.is_empty().then_some(only))
+        let only = Bin { key: key_of(self.min) >> shift, count: self.count };
+        let widened = move |bin: &Bin| Bin { key: bin.key >> (shift - self.shift), ..*bin };
+        self.bins.iter().map(widened).chain(self.bins.is_empty().then_some(only))
     }
 }
 

@@ -14,19 +14,14 @@ pub(super) struct Table<V> {
 
 impl<V> Default for Table<V> {
     fn default() -> Table<V> {
-        Table {
-            values: BTreeMap::new(),
-            changed: BTreeMap::new(),
-        }
+        Table { values: BTreeMap::new(), changed: BTreeMap::new() }
     }
 }
 
 impl<V> Table<V> {
     /// A value to change, which `new` makes if it is absent.
     pub(super) fn edit(&mut self, number: u64, new: impl FnOnce() -> V) -> &mut V {
-        self.changed
-            .entry(number)
-            .or_insert_with(|| self.values.contains_key(&number));
+        self.changed.entry(number).or_insert_with(|| self.values.contains_key(&number));
         self.values.entry(number).or_insert_with(new)
     }
 
@@ -55,10 +50,7 @@ impl<V> Table<V> {
         cursor: &ScanCursor,
     ) -> impl Iterator<Item = (u64, &'a V)> + use<'a, V> {
         let is_slice = cursor.is_slice;
-        let values = self
-            .values
-            .range(cursor.next..u64::MAX)
-            .map(|(at, value)| (*at, value));
+        let values = self.values.range(cursor.next..u64::MAX).map(|(at, value)| (*at, value));
         values.filter(move |(at, _)| is_slice || self.changed.get(at) != Some(&false))
     }
 }

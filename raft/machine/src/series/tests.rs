@@ -20,32 +20,17 @@ impl Partition {
             machine: Machine::new(MachineKind::Series),
             saved: BTreeMap::new(),
             now_s: START,
-            limits: Write {
-                series_max: 1_000,
-                bytes_max: u64::MAX,
-                ..Write::default()
-            },
+            limits: Write { series_max: 1_000, bytes_max: u64::MAX, ..Write::default() },
             invocation: Bytes::new(),
         }
     }
 
     /// Applies a write, and goes on with a machine that is loaded from the deltas.
     fn write(&mut self, tick: Option<Tick>, updates: Vec<Update>) -> SeriesReply {
-        let op = Some(SeriesOp::Write(Write {
-            tick,
-            updates,
-            ..self.limits.clone()
-        }));
-        let command = SeriesCommand {
-            invocation: self.invocation.clone(),
-            op,
-        };
+        let op = Some(SeriesOp::Write(Write { tick, updates, ..self.limits.clone() }));
+        let command = SeriesCommand { invocation: self.invocation.clone(), op };
         let commands = vec![command.encode_to_vec().into()];
-        let batch = Batch {
-            now_ms: self.now_s * 1_000,
-            commands,
-            ..Batch::default()
-        };
+        let batch = Batch { now_ms: self.now_s * 1_000, commands, ..Batch::default() };
         let reply = self.machine.apply(&batch).remove(0);
         let scanned = self.machine.next_rows(&mut self.machine.scan(), usize::MAX);
         assert!(scanned[1..].iter().all(|row| self.saved.contains_key(&row.key)));
@@ -53,8 +38,7 @@ impl Partition {
         deltas.push(self.machine.take_delta());
         for delta in deltas {
             assert!(delta.deletes.iter().all(|key| self.saved.remove(key).is_some()));
-            self.saved
-                .extend(delta.puts.into_iter().map(|row| (row.key, row.value.encode())));
+            self.saved.extend(delta.puts.into_iter().map(|row| (row.key, row.value.encode())));
         }
         let loaded = Machine::load(MachineKind::Series, self.saved.clone()).unwrap();
         assert!(loaded.rows().iter().map(|row| &row.key).eq(self.saved.keys()));
@@ -71,53 +55,25 @@ impl Partition {
     /// Returns whether the tick was accepted.
     fn tick(&mut self, session: u64, after_s: u64, update: Option<Update>) -> bool {
         self.now_s = self.now_s.max(START + after_s);
-        let tick = Tick {
-            session,
-            is_first: update.is_some(),
-            time_s: START + after_s,
-        };
-        !self
-            .write(Some(tick), update.into_iter().collect())
-            .is_out_of_session
+        let tick = Tick { session, is_first: update.is_some(), time_s: START + after_s };
+        !self.write(Some(tick), update.into_iter().collect()).is_out_of_session
     }
 
     fn query(&self, op: SeriesOp) -> SeriesReply {
         let series = self.machine.as_series().unwrap();
-        series
-            .query(&op, Millis(self.now_s * 1_000))
-            .unwrap()
-            .read()
-            .unwrap()
+        series.query(&op, Millis(self.now_s * 1_000)).unwrap().read().unwrap()
     }
 
     /// The sums of series 1 on the first day, by seconds since `START`.
     fn sums(&self, period_s: u64) -> Vec<(u64, f64)> {
         let (start_s, end_s) = (START, START + DAY_S);
-        let ranges = vec![TimeRange {
-            id: 1,
-            start_s,
-            end_s,
-            period_s,
-            wants_percentiles: true,
-        }];
-        let points = self
-            .query(SeriesOp::Read(Read { ranges }))
-            .ranges
-            .remove(0)
-            .points;
-        points
-            .iter()
-            .map(|point| (point.time_s - START, point.summary.sum))
-            .collect()
+        let ranges = vec![TimeRange { id: 1, start_s, end_s, period_s, wants_percentiles: true }];
+        let points = self.query(SeriesOp::Read(Read { ranges })).ranges.remove(0).points;
+        points.iter().map(|point| (point.time_s - START, point.summary.sum)).collect()
     }
 
     fn names(&self, is_recent: bool) -> Vec<String> {
-        self.query(SeriesOp::List(List {
-            is_recent,
-            names_max: 9,
-            ..List::default()
-        }))
-        .names
+        self.query(SeriesOp::List(List { is_recent, names_max: 9, ..List::default() })).names
     }
 
     /// Adds enough samples, out of order, to seal blocks. Returns those of series 1.
@@ -130,17 +86,8 @@ impl Partition {
 }
 
 fn sample(id: u64, time_s: u64, value: f64) -> Update {
-    let point = Point {
-        time_s,
-        unit: 0,
-        summary: Summary::of(value, 1.0),
-    };
-    Update {
-        id,
-        name: id.to_string().into(),
-        point,
-        is_rising: false,
-    }
+    let point = Point { time_s, unit: 0, summary: Summary::of(value, 1.0) };
+    Update { id, name: id.to_string().into(), point, is_rising: false }
 }
 
 fn gauge(value: f64) -> Option<Update> {
@@ -151,12 +98,9 @@ fn gauge(value: f64) -> Option<Update> {
 fn every_resolution_has_all_samples_until_it_expires() {
     let mut partition = Partition::new();
     let samples = partition.fill();
-    for (period_s, kept_s) in [
-        (5, 10_800),
-        (120, 15 * DAY_S),
-        (300, 63 * DAY_S),
-        (3_600, 455 * DAY_S),
-    ] {
+    for (period_s, kept_s) in
+        [(5, 10_800), (120, 15 * DAY_S), (300, 63 * DAY_S), (3_600, 455 * DAY_S)]
+    {
         let mut expected: BTreeMap<u64, f64> = BTreeMap::new();
         for Update { point, .. } in &samples {
             let after_s = (point.time_s - START) / period_s * period_s;
@@ -188,10 +132,7 @@ fn a_retry_counts_once() {
 fn a_stale_series_gives_up_its_place_and_stays_readable() {
     let mut partition = Partition::new();
     partition.limits.series_max = 2;
-    assert_eq!(
-        [1, 2, 3, 2].map(|id| partition.add(id, 1.0).dropped),
-        [0, 0, 1, 0]
-    );
+    assert_eq!([1, 2, 3, 2].map(|id| partition.add(id, 1.0).dropped), [0, 0, 1, 0]);
     partition.now_s += RECENT_S;
     assert_eq!([2, 3].map(|id| partition.add(id, 1.0).dropped), [0, 1]);
     partition.now_s += 1;
@@ -223,23 +164,13 @@ fn a_gauge_has_one_sample_a_minute_and_heartbeats_store_nothing() {
     let bytes = partition.machine.stored_bytes();
     assert!((3..13).all(|tick| partition.tick(7, tick * 10, None)));
     assert_eq!(partition.machine.stored_bytes(), bytes);
-    partition.tick(
-        7,
-        130,
-        Some(Update {
-            is_rising: true,
-            ..sample(1, 0, 100.0)
-        }),
-    );
+    partition.tick(7, 130, Some(Update { is_rising: true, ..sample(1, 0, 100.0) }));
     assert!([160, 190].into_iter().all(|at| partition.tick(7, at, None)));
     // The second round reads the last value from the history.
     for _ in 0..2 {
         assert_eq!(partition.sums(10).len(), 20);
         assert_eq!(partition.sums(20)[..2], [(0, 3.0), (20, 5.0)]);
-        assert_eq!(
-            partition.sums(60),
-            [(0, 5.0), (60, 5.0), (120, 140.0), (180, 160.0)]
-        );
+        assert_eq!(partition.sums(60), [(0, 5.0), (60, 5.0), (120, 140.0), (180, 160.0)]);
         assert_eq!([partition.sums(300), partition.sums(3_600)], [[(0, 310.0)]; 2]);
         assert!(!partition.tick(7, 1_000, None));
     }
@@ -250,14 +181,7 @@ fn a_gauge_has_one_sample_a_minute_and_heartbeats_store_nothing() {
 fn silence_gives_no_point_and_two_publishers_give_one() {
     let mut partition = Partition::new();
     partition.tick(7, 0, gauge(1.0));
-    partition.tick(
-        7,
-        10,
-        Some(Update {
-            id: 1,
-            ..Update::default()
-        }),
-    );
+    partition.tick(7, 10, Some(Update { id: 1, ..Update::default() }));
     partition.tick(7, 30, gauge(2.0));
     partition.tick(7, 40, None);
     assert!(partition.tick(8, 40, gauge(3.0)));
@@ -282,10 +206,7 @@ fn percentiles_keep_their_error_bounds() {
         for percent in 1..=100 {
             let exact = f64::from(first + count * percent / 100 - 1);
             let found = all.percentile(percent.into()).unwrap();
-            assert!(
-                (found - exact).abs() <= exact.abs() * error,
-                "{found} for {exact}"
-            );
+            assert!((found - exact).abs() <= exact.abs() * error, "{found} for {exact}");
         }
         all.merge(&Summary::of_statistics(2.0, 3.0, 1.0, 2.0));
         all.merge(&Summary::of(1.0, 1.0));

@@ -93,10 +93,7 @@ impl Blocks {
     fn shorten_tail(&mut self) {
         let number = self.tail;
         self.tail += 1;
-        let bytes = self
-            .ring
-            .get(number)
-            .map(|block| block.payload.approximate_bytes());
+        let bytes = self.ring.get(number).map(|block| block.payload.approximate_bytes());
         self.tail_bytes -= bytes.unwrap_or(0);
         if let Some(stored) = self.stored.remove(&number) {
             self.put_away(number, stored);
@@ -206,9 +203,7 @@ impl Blocks {
         let changes = self.ring.take_some(usize::MAX);
         let mut origins = std::mem::take(&mut self.origins);
         for (number, block) in self.within(changes.new) {
-            delta
-                .puts
-                .push(payload_row(number, block, origins.remove(&number)));
+            delta.puts.push(payload_row(number, block, origins.remove(&number)));
             delta.puts.push(summary_row(number, block));
         }
         for number in changes.gone {

@@ -64,9 +64,7 @@ impl Shard {
         }
         let mut numbers = import.numbers.into_iter();
         let mut is_new = |number| self.inbox.arrives(import.origin, number);
-        entries
-            .records
-            .retain(|_| numbers.next().is_some_and(&mut is_new));
+        entries.records.retain(|_| numbers.next().is_some_and(&mut is_new));
         self.append(now, entries);
         Some(ShardAnswer::Done(Done {}))
     }
@@ -104,18 +102,8 @@ impl Shard {
             }
         }
         self.has_news = true;
-        let data = if entries.are_envelopes {
-            Data::Envelopes
-        } else {
-            Data::Plain
-        };
-        self.put(
-            now,
-            &PutRecords {
-                entries: entries.records,
-            },
-            data,
-        )
+        let data = if entries.are_envelopes { Data::Envelopes } else { Data::Plain };
+        self.put(now, &PutRecords { entries: entries.records }, data)
     }
 
     /// Drops the blocks that no stage needs.

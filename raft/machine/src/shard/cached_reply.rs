@@ -62,11 +62,7 @@ impl Remember for CachedReply {
         let mut bytes = bytes.clone();
         let (first, arrived) = (bytes.get_u64_le(), Millis(bytes.get_u64_le()));
         let numbers = std::iter::from_fn(|| bytes.has_remaining().then(|| bytes.get_u32_le()));
-        Ok(CachedReply {
-            first,
-            arrived,
-            numbers: numbers.collect(),
-        })
+        Ok(CachedReply { first, arrived, numbers: numbers.collect() })
     }
 
     fn heap_bytes(&self) -> u64 {

@@ -140,11 +140,8 @@ impl Shard {
         let command = ShardCommand::decode(command.clone()).ok();
         let answer =
             command.and_then(|command| self.perform(now, &command.invocation, command.op?));
-        answer.map_or(Reply::Unintelligible, |answer| {
-            Reply::of(ShardReply {
-                answer: Some(answer),
-            })
-        })
+        answer
+            .map_or(Reply::Unintelligible, |answer| Reply::of(ShardReply { answer: Some(answer) }))
     }
 
     /// Returns `None` for a read-only or invalid operation.

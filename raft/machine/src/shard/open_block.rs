@@ -208,10 +208,7 @@ impl OpenBlock {
                 return Err(damaged("pages are not consecutive"));
             }
             open.summary = open.summary.with(summary);
-            open.pages.push(Page {
-                bytes: bytes.len(),
-                runs: vec![Run { summary, bytes }],
-            });
+            open.pages.push(Page { bytes: bytes.len(), runs: vec![Run { summary, bytes }] });
         }
         if open.is_full() {
             return Err(damaged("it is full"));

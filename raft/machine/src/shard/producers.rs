@@ -57,22 +57,13 @@ impl Shard {
         id: Id,
         command: Produce,
     ) -> Result<Produced, ShardRejection> {
-        let Produce {
-            sequence,
-            digest,
-            mut entries,
-            ..
-        } = command;
+        let Produce { sequence, digest, mut entries, .. } = command;
         let last = self.producers.last_calls.get(&id);
         let mut call = match last.filter(|last| last.sequence >= sequence) {
             Some(last) if last.sequence > sequence => return Err(ShardRejection::SequencePassed),
             Some(last) if last.digest != digest => return Err(ShardRejection::SequenceReused),
             Some(last) => last.clone(),
-            None => Produced {
-                sequence,
-                digest,
-                ..Produced::default()
-            },
+            None => Produced { sequence, digest, ..Produced::default() },
         };
         entries.retain(|entry| !call.contains(entry.number));
         if entries.is_empty() {
@@ -94,9 +85,7 @@ impl Shard {
         // A small record must not overtake a throttled one.
         let mut throughput = self.throughput.at(now, &self.settings);
         let sizes = entries.iter().map(|entry| records::plain_size(entry, data));
-        let admitted = sizes
-            .take_while(|size| throughput.take(*size, &self.settings))
-            .count();
+        let admitted = sizes.take_while(|size| throughput.take(*size, &self.settings)).count();
         if admitted > 0 {
             entries.truncate(admitted);
             let placed = self.put(now, &PutRecords { entries }, data);
@@ -116,11 +105,7 @@ impl Producers {
             return Ok(());
         }
         let written = |call: &Produced| call.attempts.last().map_or(0, |last| last.arrived_ms);
-        let oldest = self
-            .last_calls
-            .iter()
-            .map(|(id, call)| (written(call), *id))
-            .min();
+        let oldest = self.last_calls.iter().map(|(id, call)| (written(call), *id)).min();
         let idle = oldest.filter(|(written, _)| Millis(*written).after(REMEMBERED) <= now);
         let (_, id) = idle.ok_or(ShardRejection::TooManyProducers)?;
         self.last_calls.remove(&id);
@@ -133,11 +118,7 @@ impl Producers {
     }
 
     pub(super) fn rows(&self, rows: &mut Vec<Row>) {
-        rows.extend(
-            self.last_calls
-                .iter()
-                .map(|(id, call)| Row::encoded(key(id), call)),
-        );
+        rows.extend(self.last_calls.iter().map(|(id, call)| Row::encoded(key(id), call)));
     }
 
     pub(super) fn take_delta(&mut self, delta: &mut Delta) {

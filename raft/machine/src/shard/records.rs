@@ -111,9 +111,7 @@ pub(super) fn plain_size(entry: &RecordEntry, data: Data) -> u64 {
 
 /// The encoded size of these records.
 pub(super) fn encoded_bytes(records: &Summary) -> u64 {
-    records
-        .bytes
-        .saturating_add(u64::from(records.count) * HEADER_BYTES as u64)
+    records.bytes.saturating_add(u64::from(records.count) * HEADER_BYTES as u64)
 }
 
 /// Appends records that arrived together.
@@ -166,10 +164,7 @@ pub(super) struct Summary {
 impl Summary {
     /// An empty summary before index `next`.
     pub(super) fn before(next: u64) -> Summary {
-        Summary {
-            first: next,
-            ..Summary::default()
-        }
+        Summary { first: next, ..Summary::default() }
     }
 
     /// Describes the records of an object. Their bytes are an estimate.
@@ -180,9 +175,7 @@ impl Summary {
             count,
             oldest_ms: object.extent.oldest_ms,
             newest_ms: object.extent.newest_ms,
-            bytes: object
-                .bytes()
-                .saturating_sub(u64::from(count) * HEADER_BYTES as u64),
+            bytes: object.bytes().saturating_sub(u64::from(count) * HEADER_BYTES as u64),
         }
     }
 
@@ -261,11 +254,7 @@ mod tests {
     }
 
     fn entry(key: &str, data: &'static [u8]) -> RecordEntry {
-        RecordEntry {
-            number: 0,
-            partition_key: key.to_owned(),
-            data: Bytes::from_static(data),
-        }
+        RecordEntry { number: 0, partition_key: key.to_owned(), data: Bytes::from_static(data) }
     }
 
     #[test]

@@ -28,8 +28,7 @@ impl Shard {
     /// Hides what is too old at `now`, and drops blocks.
     pub(super) fn expire(&mut self, now: Millis) {
         self.kept_since = self.kept_since_at(now);
-        self.objects
-            .drop_while(|object| object.newest_ms < self.kept_since.0);
+        self.objects.drop_while(|object| object.newest_ms < self.kept_since.0);
         for _ in 0..EXPIRED_MAX {
             if !self.has_expired(now) {
                 return;
@@ -59,8 +58,7 @@ impl Shard {
 
     /// Whether blocks are too old at `now`, or too many. The next command drops some of them.
     pub fn has_expired(&self, now: Millis) -> bool {
-        self.oldest()
-            .is_some_and(|oldest| oldest.newest_ms < self.kept_since_at(now).0)
+        self.oldest().is_some_and(|oldest| oldest.newest_ms < self.kept_since_at(now).0)
             || (1..self.blocks.bytes()).contains(&self.settings.bytes_max)
     }
 }

@@ -38,11 +38,7 @@ impl Throughput {
             (0, 0) => now.0,
             _ => self.begin_ms + seconds * SECOND_MS,
         };
-        Throughput {
-            begin_ms,
-            records,
-            bytes,
-        }
+        Throughput { begin_ms, records, bytes }
     }
 
     /// Admits a record of `bytes`, if it fits. One above the limit fits into any second that is not

@@ -16,10 +16,7 @@ impl Tiered for Shard {
     /// Code has no retention, and a log group has a size limit. Both stay local.
     fn candidates(&self) -> Box<dyn Iterator<Item = (Extent, Payload)> + '_> {
         let is_stream = self.settings.retention_ms > 0 && self.settings.bytes_max == 0;
-        let blocks = self
-            .blocks
-            .from(0)
-            .take_while(move |_| is_stream || self.buffer.is_some());
+        let blocks = self.blocks.from(0).take_while(move |_| is_stream || self.buffer.is_some());
         Box::new(blocks.map(|block| (block.summary.extent(), block.payload.clone())))
     }
 }

@@ -33,12 +33,7 @@ pub(super) struct Log {
 
 impl Log {
     pub(super) fn new() -> Log {
-        Log {
-            messages: Ring::after(0),
-            gaps: Gaps::default(),
-            bytes: 0,
-            memory_bytes: 0,
-        }
+        Log { messages: Ring::after(0), gaps: Gaps::default(), bytes: 0, memory_bytes: 0 }
     }
 
     /// The log with these messages, after which `last` was the last one.
@@ -63,12 +58,7 @@ impl Log {
         let payloads = || messages.iter().map(|(_, payload)| payload);
         let bytes = payloads().map(Payload::approximate_bytes).sum();
         let memory_bytes = payloads().map(Payload::memory_bytes).sum();
-        Ok(Log {
-            messages: Ring::load(messages, place)?,
-            gaps,
-            bytes,
-            memory_bytes,
-        })
+        Ok(Log { messages: Ring::load(messages, place)?, gaps, bytes, memory_bytes })
     }
 
     /// Adds a message, which has [`Log::next`] as its sequence.
@@ -117,9 +107,7 @@ impl Log {
     /// The number of messages after a sequence.
     pub(super) fn count_after(&self, sequence: u64) -> u64 {
         let places = self.messages.numbers();
-        places
-            .end
-            .saturating_sub(places.start.max(self.gaps.place(sequence + 1)))
+        places.end.saturating_sub(places.start.max(self.gaps.place(sequence + 1)))
     }
 
     fn at(&self, place: u64) -> Option<(u64, &Payload)> {
@@ -132,11 +120,7 @@ impl Log {
         let (mut begin, mut end) = (numbers.start, numbers.end);
         while begin < end {
             let middle = begin + (end - begin) / 2;
-            match self
-                .messages
-                .get(middle)
-                .is_some_and(|payload| payload.sent() < time)
-            {
+            match self.messages.get(middle).is_some_and(|payload| payload.sent() < time) {
                 true => begin = middle + 1,
                 false => end = middle,
             }
@@ -214,9 +198,8 @@ impl Log {
         let changes = self.messages.take_some(max);
         let new = changes.new.filter_map(|place| self.at(place));
         delta.puts.extend(new.map(row));
-        let gone = changes
-            .gone
-            .map(|place| numbered_key(tables::MESSAGES, self.gaps.sequence(place)));
+        let gone =
+            changes.gone.map(|place| numbered_key(tables::MESSAGES, self.gaps.sequence(place)));
         delta.deletes.extend(gone);
     }
 }

@@ -108,10 +108,7 @@ impl Topic {
         self.invocations.limit(idempotency::limits(remember_bytes));
         self.invocations.expire(now);
         self.deduplication.expire(now);
-        let context = ApplyContext {
-            now,
-            seed: batch.seed,
-        };
+        let context = ApplyContext { now, seed: batch.seed };
         let (kind, configure) = (MachineKind::Topic, TopicCommand::CONFIGURE);
         let (leading, others) = split_leading(kind, &batch.commands, configure);
         let mut replies = Vec::with_capacity(batch.commands.len());
@@ -132,12 +129,9 @@ impl Topic {
             return Reply::Unintelligible;
         }
         match TopicCommand::decode(command.clone()) {
-            Ok(TopicCommand {
-                invocation,
-                op: Some(op),
-            }) => Reply::of(TopicReply {
-                answer: Some(self.perform(context, &invocation, op)),
-            }),
+            Ok(TopicCommand { invocation, op: Some(op) }) => {
+                Reply::of(TopicReply { answer: Some(self.perform(context, &invocation, op)) })
+            }
             Ok(TopicCommand { op: None, .. }) | Err(_) => Reply::Unintelligible,
         }
     }

@@ -46,10 +46,7 @@ impl Topic {
             if let Some(done) = behind {
                 self.progress.begin_behind(number, done);
             }
-            self.subscriptions.put(Subscription {
-                number,
-                ..(*subscription).clone()
-            });
+            self.subscriptions.put(Subscription { number, ..(*subscription).clone() });
         }
     }
 }

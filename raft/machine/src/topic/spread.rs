@@ -24,10 +24,7 @@ impl Topic {
         }
         let mut subscription = (**found).clone();
         let spreads = &mut subscription.spreads;
-        spreads.push(Spread {
-            after: self.log.last(),
-            last_partition: grown.last_partition,
-        });
+        spreads.push(Spread { after: self.log.last(), last_partition: grown.last_partition });
         let oldest = self.oldest().map_or(u64::MAX, |oldest| oldest.first);
         let begun = spreads.iter().filter(|spread| spread.after < oldest).count();
         spreads.drain(..begun.saturating_sub(1));
@@ -48,19 +45,14 @@ mod tests {
     fn grow(topic: &mut Machine, last_partition: u64) -> Vec<(u64, u64)> {
         let advance = Advance {
             round: topic.as_topic().unwrap().round(),
-            grown: vec![Grown {
-                subscription: 1,
-                last_partition,
-            }],
+            grown: vec![Grown { subscription: 1, last_partition }],
             ..Advance::default()
         };
         apply(topic, 1_000, b"", TopicOp::Advance(advance));
         *topic = reloaded(topic);
         let subscription = topic.as_topic().unwrap().subscriptions().next().unwrap();
         let spreads = subscription.spreads.iter();
-        spreads
-            .map(|spread| (spread.after, spread.last_partition))
-            .collect()
+        spreads.map(|spread| (spread.after, spread.last_partition)).collect()
     }
 
     #[test]

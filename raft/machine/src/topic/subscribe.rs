@@ -199,19 +199,12 @@ impl Topic {
         let Some(key) = idempotency::key(invocation) else {
             return change(self);
         };
-        let first = self
-            .invocations
-            .get(&key)
-            .and_then(|CachedReply(made)| made.first());
+        let first = self.invocations.get(&key).and_then(|CachedReply(made)| made.first());
         if let Some(Original { id, sequence }) = first {
             let (id, number) = (Bytes::copy_from_slice(id), *sequence);
             return TopicAnswer::Subscription(match self.subscriptions.of_id(&id) {
                 Some(found) => (**found).clone(),
-                None => Subscription {
-                    id,
-                    number,
-                    ..wanted
-                },
+                None => Subscription { id, number, ..wanted },
             });
         }
         let answer = change(self);
@@ -234,10 +227,7 @@ impl Topic {
         if found.reminders >= FREE_REMINDERS + waited_ms / REMINDER_INTERVAL.0 {
             return rejected(TopicRejection::TooManyReminders);
         }
-        self.subscriptions.put(Subscription {
-            reminders: found.reminders + 1,
-            ..found.clone()
-        });
+        self.subscriptions.put(Subscription { reminders: found.reminders + 1, ..found.clone() });
         TopicAnswer::Subscription(found)
     }
 
@@ -319,10 +309,7 @@ mod tests {
                 }),
                 ..Subscribe::default()
             };
-            let context = ApplyContext {
-                now: Millis(1),
-                seed: 1,
-            };
+            let context = ApplyContext { now: Millis(1), seed: 1 };
             topic.perform(context, b"", TopicOp::Subscribe(subscribe));
             assert_eq!(topic.subscriptions.get(1).unwrap().principal, kept);
         }
@@ -331,10 +318,7 @@ mod tests {
     const FIRST: &[u8] = &[1; 16];
 
     fn all(topic: &mut Machine) -> Vec<Subscription> {
-        let list = List {
-            max: 10,
-            ..List::default()
-        };
+        let list = List { max: 10, ..List::default() };
         match apply(topic, 1_000, b"", TopicOp::List(list)) {
             TopicAnswer::Listed(listed) => listed.subscriptions,
             other => panic!("{other:?}"),
@@ -346,10 +330,7 @@ mod tests {
         let mut topic = Machine::new(MachineKind::Topic);
         let call = TopicOp::Subscribe(Subscribe::default());
         let answer = apply(&mut topic, 1_000, FIRST, call.clone());
-        let end = Unsubscribe {
-            id: all(&mut topic)[0].id.clone(),
-            ..Unsubscribe::default()
-        };
+        let end = Unsubscribe { id: all(&mut topic)[0].id.clone(), ..Unsubscribe::default() };
         apply(&mut topic, 1_000, b"", TopicOp::Unsubscribe(end));
         assert_eq!(apply(&mut topic, 1_000, FIRST, call), answer);
         assert_eq!(all(&mut topic), []);
@@ -373,10 +354,7 @@ mod tests {
     /// How many of 20 calls of `Subscribe` succeed.
     fn accepted(topic: &mut Machine, now_ms: u64) -> usize {
         let subscribe = TopicOp::Subscribe(Subscribe {
-            subscription: Some(Subscription {
-                token: "token".into(),
-                ..Subscription::default()
-            }),
+            subscription: Some(Subscription { token: "token".into(), ..Subscription::default() }),
             ..Subscribe::default()
         });
         let answers = (0..20).map(|_| apply(topic, now_ms, b"", subscribe.clone()));
@@ -390,10 +368,7 @@ mod tests {
         assert_eq!(accepted(&mut topic, 1_000), 11);
         assert_eq!(accepted(&mut topic, 600_999), 0);
         assert_eq!(accepted(&mut topic, 601_000), 1);
-        let confirm = Confirm {
-            token: "token".into(),
-            ..Confirm::default()
-        };
+        let confirm = Confirm { token: "token".into(), ..Confirm::default() };
         apply(&mut topic, 601_000, b"", TopicOp::Confirm(confirm));
         assert_eq!(accepted(&mut topic, 601_000), 20);
     }

@@ -163,14 +163,8 @@ impl Subscriptions {
         let wrong = [
             (number == 0 || *row != key(number), "is under the wrong key"),
             (self.get(number).is_some(), "is duplicated"),
-            (
-                !subscription.ended && is_known,
-                "has the id or the endpoint of another",
-            ),
-            (
-                subscription.ended && !subscription.is_pending(),
-                "has ended permanently",
-            ),
+            (!subscription.ended && is_known, "has the id or the endpoint of another"),
+            (subscription.ended && !subscription.is_pending(), "has ended permanently"),
         ];
         if let Some((_, wrong)) = wrong.iter().find(|(is_so, _)| *is_so) {
             return Err(LoadError::Damaged(format!("subscription {number} {wrong}")));

@@ -12,10 +12,7 @@ pub(super) fn apply(
     invocation: &'static [u8],
     op: TopicOp,
 ) -> TopicAnswer {
-    let command = TopicCommand {
-        invocation: Bytes::from_static(invocation),
-        op: Some(op),
-    };
+    let command = TopicCommand { invocation: Bytes::from_static(invocation), op: Some(op) };
     let mut replies = topic.apply(&Batch {
         now_ms,
         seed: now_ms,
@@ -31,9 +28,7 @@ pub(super) fn publish(topic: &mut Machine, now_ms: u64, bodies: &[&str]) -> Vec<
         body: Bytes::copy_from_slice(body.as_bytes()),
         ..PublishEntry::default()
     });
-    let publish = Publish {
-        entries: entries.collect(),
-    };
+    let publish = Publish { entries: entries.collect() };
     match apply(topic, now_ms, b"", TopicOp::Publish(publish)) {
         TopicAnswer::Published(sent) => sent.entries.iter().map(|entry| entry.sequence).collect(),
         other => panic!("{other:?}"),
@@ -60,12 +55,7 @@ pub(super) fn behind(subscription: u64, done: u64) -> Behind {
 }
 
 pub(super) fn end_round(topic: &mut Machine, round: u64, to: u64, subscribers: &[Behind]) {
-    let advance = Advance {
-        round,
-        to,
-        subscribers: subscribers.to_vec(),
-        grown: Vec::new(),
-    };
+    let advance = Advance { round, to, subscribers: subscribers.to_vec(), grown: Vec::new() };
     apply(topic, 1_000, b"", TopicOp::Advance(advance));
 }
 
@@ -77,9 +67,7 @@ fn catch_up(topic: &mut Machine, subscriber: Behind) {
 fn after(topic: &Machine, sequence: u64) -> Vec<String> {
     let messages = topic.as_topic().unwrap().messages_after(sequence, 100, 1 << 20);
     let messages = messages.read().unwrap().into_iter();
-    messages
-        .map(|message| String::from_utf8(message.body.to_vec()).unwrap())
-        .collect()
+    messages.map(|message| String::from_utf8(message.body.to_vec()).unwrap()).collect()
 }
 
 /// What a restart makes of it.
@@ -141,24 +129,13 @@ fn a_subscription_that_ends_holds_nothing_back() {
     publish(&mut topic, 1_000, &["x"]);
     end_round(&mut topic, 0, 1, &[behind(gone.number, 0)]);
     assert_eq!(after(&topic, 0), ["x"]);
-    let unsubscribe = Unsubscribe {
-        id: gone.id.clone(),
-        ..Unsubscribe::default()
-    };
+    let unsubscribe = Unsubscribe { id: gone.id.clone(), ..Unsubscribe::default() };
     apply(&mut topic, 1_000, b"", TopicOp::Unsubscribe(unsubscribe));
     assert_eq!(after(&topic, 0), [""; 0]);
     // A delivery that was under way says so only now.
     end_round(&mut topic, 1, 1, &[behind(gone.number, 0)]);
     assert!(topic.as_topic().unwrap().behind().is_empty());
-    let listed = apply(
-        &mut topic,
-        1_000,
-        b"",
-        TopicOp::List(List {
-            max: 10,
-            ..List::default()
-        }),
-    );
+    let listed = apply(&mut topic, 1_000, b"", TopicOp::List(List { max: 10, ..List::default() }));
     let TopicAnswer::Listed(listed) = listed else {
         panic!("{listed:?}");
     };
@@ -170,11 +147,7 @@ fn a_subscription_that_ends_holds_nothing_back() {
 fn a_repeated_call_publishes_once() {
     let mut topic = Machine::new(MachineKind::Topic);
     subscribe(&mut topic, "a");
-    let publish = || {
-        TopicOp::Publish(Publish {
-            entries: vec![PublishEntry::default(); 2],
-        })
-    };
+    let publish = || TopicOp::Publish(Publish { entries: vec![PublishEntry::default(); 2] });
     let first = apply(&mut topic, 1_000, b"0123456789abcdef", publish());
     let mut topic = reloaded(&topic);
     assert_eq!(apply(&mut topic, 2_000, b"0123456789abcdef", publish()), first);
@@ -187,11 +160,7 @@ fn an_endpoint_subscribes_once_and_with_one_set_of_attributes() {
     let first = subscribe(&mut topic, "a");
     assert_eq!(subscribe(&mut topic, "a"), first);
     let raw = [("RawMessageDelivery".to_owned(), "true".to_owned())];
-    let other = Subscribe {
-        subscription: Some(first),
-        given: raw.into(),
-        ..Subscribe::default()
-    };
+    let other = Subscribe { subscription: Some(first), given: raw.into(), ..Subscribe::default() };
     let answer = apply(&mut topic, 1_000, b"", TopicOp::Subscribe(other));
     let differs = TopicRejection::SubscriptionDiffers.into();
     assert_eq!(answer, TopicAnswer::Rejected(differs));
@@ -216,11 +185,7 @@ fn messages_that_are_too_old_go() {
 fn a_longer_archive_period_saves_messages_even_if_it_comes_with_the_batch_that_ends_them() {
     const DAY_MS: u64 = 86_400_000;
     let archive = |version, days: u64| {
-        TopicOp::Configure(Configure {
-            version,
-            archive_ms: days * DAY_MS,
-            ..Configure::default()
-        })
+        TopicOp::Configure(Configure { version, archive_ms: days * DAY_MS, ..Configure::default() })
     };
     let mut topic = Machine::new(MachineKind::Topic);
     apply(&mut topic, 1_000, b"", archive(1, 30));
@@ -232,11 +197,7 @@ fn a_longer_archive_period_saves_messages_even_if_it_comes_with_the_batch_that_e
 #[test]
 fn an_archive_keeps_messages_and_replays_them() {
     let mut topic = Machine::new(MachineKind::Topic);
-    let configure = Configure {
-        version: 1,
-        archive_ms: 10_000,
-        ..Configure::default()
-    };
+    let configure = Configure { version: 1, archive_ms: 10_000, ..Configure::default() };
     apply(&mut topic, 1_000, b"", TopicOp::Configure(configure));
     publish(&mut topic, 2_000, &["a"]);
     publish(&mut topic, 3_000, &["b"]);
@@ -249,10 +210,7 @@ fn an_archive_keeps_messages_and_replays_them() {
     assert_eq!(first.after, 3);
     let replay = SetSubscription {
         id: first.id.clone(),
-        replay: Some(Replay {
-            from_ms: 2_500,
-            until_ms: 0,
-        }),
+        replay: Some(Replay { from_ms: 2_500, until_ms: 0 }),
         ..SetSubscription::default()
     };
     let answer = apply(&mut topic, 4_000, b"", TopicOp::SetSubscription(replay));
@@ -296,10 +254,7 @@ fn a_subscription_that_nobody_confirms_holds_nothing_back() {
 }
 
 fn confirm(topic: &mut Machine, now_ms: u64, token: &str) -> TopicAnswer {
-    let confirm = Confirm {
-        token: token.into(),
-        authenticated: false,
-    };
+    let confirm = Confirm { token: token.into(), authenticated: false };
     apply(topic, now_ms, b"", TopicOp::Confirm(confirm))
 }
 
@@ -337,18 +292,11 @@ fn a_subscription_is_confirmed_ended_and_restored_by_tokens() {
     };
     assert_eq!(subscription.after, 1);
 
-    let end = Unsubscribe {
-        id: subscription.id.clone(),
-        token: "4".into(),
-    };
+    let end = Unsubscribe { id: subscription.id.clone(), token: "4".into() };
     apply(&mut topic, 3_000, b"", TopicOp::Unsubscribe(end));
     assert_eq!(counts(&mut topic, 3_000), (0, 1, 1));
     let mut topic = reloaded(&topic);
-    assert_eq!(
-        counts(&mut topic, 1_000 + 48 * HOURS),
-        (0, 0, 2),
-        "nobody confirmed b"
-    );
+    assert_eq!(counts(&mut topic, 1_000 + 48 * HOURS), (0, 0, 2), "nobody confirmed b");
     let restored = confirm(&mut topic, 1_000 + 48 * HOURS, "4");
     assert!(matches!(&restored, TopicAnswer::Subscription(same) if same.id == subscription.id));
     assert_eq!(counts(&mut topic, 99 * HOURS), (1, 0, 1));
@@ -365,11 +313,7 @@ fn messages_of_another_group_arrive_once_also_after_a_restart() {
             body: format!("{origin}.{number}").into(),
             ..PublishEntry::default()
         });
-        let accept = Accept {
-            origin,
-            entries: entries.collect(),
-            numbers,
-        };
+        let accept = Accept { origin, entries: entries.collect(), numbers };
         apply(&mut topic, 1_000, b"", TopicOp::Accept(accept));
         topic = reloaded(&topic);
     }

@@ -40,10 +40,8 @@ impl Topic {
             let age_ms = archive_ms.max(if is_needed { AGE_MAX.0 } else { 0 });
             now.0.saturating_add(1).saturating_sub(age_ms)
         };
-        self.objects
-            .drop_while(|object| object.newest_ms < kept_since_ms(object));
-        self.objects
-            .hide_before(self.objects.front().map_or(0, kept_since_ms));
+        self.objects.drop_while(|object| object.newest_ms < kept_since_ms(object));
+        self.objects.hide_before(self.objects.front().map_or(0, kept_since_ms));
     }
 
     /// The object or message that expires next.

@@ -63,9 +63,7 @@ impl FromFiles for Undelivered {
     fn read(self) -> io::Result<Vec<LogMessage>> {
         if let Some(remote) = &self.1 {
             let blocks = remote.blocks()?.iter();
-            return Ok(blocks
-                .map(|(sequence, packed)| message(*sequence, packed))
-                .collect());
+            return Ok(blocks.map(|(sequence, packed)| message(*sequence, packed)).collect());
         }
         let stored = self.0.iter().filter_map(|(_, payload)| match payload {
             Payload::OnDisk(stored) => Some(stored.clone()),
@@ -73,13 +71,10 @@ impl FromFiles for Undelivered {
         });
         let stored: Vec<Stored> = stored.collect();
         let mut read = Stored::read_all(&stored)?.into_iter();
-        let messages = self
-            .0
-            .into_iter()
-            .filter_map(|(sequence, payload)| match payload {
-                Payload::InMemory(packed) => Some(message(sequence, &packed)),
-                Payload::OnDisk(_) => read.next().map(|packed| message(sequence, &packed)),
-            });
+        let messages = self.0.into_iter().filter_map(|(sequence, payload)| match payload {
+            Payload::InMemory(packed) => Some(message(sequence, &packed)),
+            Payload::OnDisk(_) => read.next().map(|packed| message(sequence, &packed)),
+        });
         Ok(messages.collect())
     }
 }
@@ -141,9 +136,7 @@ impl Topic {
             count: self.count_after(0),
             bytes: self.log.bytes(),
             oldest_sent_ms: oldest.newest_ms,
-            newest_sent_ms: ages
-                .last()
-                .unwrap_or(self.objects.back().unwrap_or(oldest).newest_ms),
+            newest_sent_ms: ages.last().unwrap_or(self.objects.back().unwrap_or(oldest).newest_ms),
             retention_ms: self.settings.archive_ms,
             ..ParkedMessages::default()
         })
@@ -191,25 +184,19 @@ impl Topic {
             return Undelivered(Vec::new(), remote);
         }
         let mut bytes = 0;
-        let messages = self
-            .log
-            .after(sequence.max(self.log.since(since) - 1))
-            .take(max)
-            .map_while(|(sequence, payload)| {
+        let messages = self.log.after(sequence.max(self.log.since(since) - 1)).take(max).map_while(
+            |(sequence, payload)| {
                 let has_room = bytes < bytes_max as u64;
                 bytes += payload.approximate_bytes();
                 has_room.then(|| (sequence, payload.clone()))
-            });
+            },
+        );
         Undelivered(messages.collect(), None)
     }
 
     /// The time before which a subscription gets no messages, whatever its position is.
     pub fn start_of(&self, subscription: u64) -> Millis {
-        Millis(
-            self.subscriptions
-                .get(subscription)
-                .map_or(0, |found| found.from_ms),
-        )
+        Millis(self.subscriptions.get(subscription).map_or(0, |found| found.from_ms))
     }
 
     /// The last sequence that was used or skipped.
@@ -219,11 +206,7 @@ impl Topic {
 
     /// The number of messages that still have to be filtered and delivered for a subscription.
     pub fn backlog_of(&self, subscription: &Subscription) -> u64 {
-        let done = self
-            .behind()
-            .get(&subscription.number)
-            .copied()
-            .unwrap_or(self.done());
+        let done = self.behind().get(&subscription.number).copied().unwrap_or(self.done());
         self.count_after(done.max(subscription.after))
     }
 

@@ -34,19 +34,15 @@ impl Video {
         let damaged = |what| LoadError::Damaged(format!("a video stream: {what}"));
         let (blocks, rows): (Vec<_>, Vec<_>) =
             rows.partition(|(key, _)| key.first() == Some(&tables::MESSAGES));
-        let (objects, rows): (Vec<_>, Vec<_>) = rows
-            .into_iter()
-            .partition(|(key, _)| key.first() == Some(&tables::OBJECTS));
+        let (objects, rows): (Vec<_>, Vec<_>) =
+            rows.into_iter().partition(|(key, _)| key.first() == Some(&tables::OBJECTS));
         let meta = rows.iter().find(|(key, _)| key.first() == Some(&tables::META));
         let (_, meta) = meta.ok_or_else(|| damaged("the meta row is missing"))?;
         let mut meta =
             Meta::decode(&meta[..]).map_err(|error| LoadError::undecodable(tables::META, error))?;
         let counts = std::mem::take(&mut meta.counts);
         let counters = [meta.reserved, meta.bytes, meta.open_bytes];
-        let are_sound = counts
-            .iter()
-            .chain(&counters)
-            .all(|counter| *counter < NUMBERS_END);
+        let are_sound = counts.iter().chain(&counters).all(|counter| *counter < NUMBERS_END);
         let (true, &[end, notifications, pages, open, receipts]) = (are_sound, &counts[..]) else {
             return Err(damaged("its counters are invalid"));
         };
@@ -74,11 +70,7 @@ impl Video {
             return Err(damaged("its blocks do not follow its objects"));
         }
         let blocks = video.block_numbers();
-        if video
-            .all_pages()
-            .filter_map(|page| page.block)
-            .any(|block| !blocks.contains(&block))
-        {
+        if video.all_pages().filter_map(|page| page.block).any(|block| !blocks.contains(&block)) {
             return Err(damaged("a page is missing"));
         }
         Ok(video)
@@ -212,11 +204,7 @@ impl StateMachine for Video {
     }
 
     fn take_wakes(&mut self) -> BTreeSet<Wake> {
-        self.notifications
-            .first()
-            .map(|_| Wake::Outbox)
-            .into_iter()
-            .collect()
+        self.notifications.first().map(|_| Wake::Outbox).into_iter().collect()
     }
 
     fn release(&mut self, stored: Vec<(u64, Stored)>, _front: u64) {

@@ -122,11 +122,7 @@ impl Video {
             }
             VideoOp::End(connection) => self.end(connection),
             VideoOp::Notified(up_to) => {
-                while self
-                    .notifications
-                    .first()
-                    .is_some_and(|(number, _)| number <= up_to)
-                {
+                while self.notifications.first().is_some_and(|(number, _)| number <= up_to) {
                     self.notifications.pop();
                 }
             }
@@ -157,10 +153,7 @@ impl Video {
         let is_valid = self.meta.void < row.reserved
             && row.reserved <= self.meta.reserved
             && row.server_ms >= self.meta.settings.kept_since_ms
-            && row
-                .blocks
-                .iter()
-                .all(|block| self.block_numbers().contains(block));
+            && row.blocks.iter().all(|block| self.block_numbers().contains(block));
         if !is_valid {
             return None;
         }
@@ -212,10 +205,7 @@ fn place_after(row: &mut Fragment, last: &Fragment) {
     row.breaks = last.breaks.saturating_add(u64::from(!continues));
     row.elapsed_ms = end(last.timeline_ms).max(last.elapsed_ms.saturating_add(1));
     row.timeline_ms = match continues {
-        true => last
-            .timeline_ms
-            .saturating_add(row.producer_ms)
-            .saturating_sub(last.producer_ms),
+        true => last.timeline_ms.saturating_add(row.producer_ms).saturating_sub(last.producer_ms),
         false => row.elapsed_ms,
     };
 }

@@ -54,10 +54,7 @@ impl Video {
             self.seal();
         }
         let oldest_ms = self.meta.now_ms;
-        let page = self.meta.page.get_or_insert(Page {
-            oldest_ms,
-            ..Page::default()
-        });
+        let page = self.meta.page.get_or_insert(Page { oldest_ms, ..Page::default() });
         page.newest_ms = self.meta.now_ms;
         page.bytes = page.bytes.saturating_add(data.len() as u64);
         self.meta.bytes += data.len() as u64;
@@ -84,10 +81,7 @@ impl Video {
         let settings = &self.meta.settings;
         self.open.iter().len() >= ROWS_MAX
             || self.meta.open_bytes >= PAGE_BYTES_MAX
-            || has_share(
-                self.meta.now_ms.saturating_sub(page.oldest_ms),
-                settings.retention_ms,
-            )
+            || has_share(self.meta.now_ms.saturating_sub(page.oldest_ms), settings.retention_ms)
             || has_share(page.bytes, settings.bytes_max)
     }
 

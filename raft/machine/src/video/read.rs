@@ -40,8 +40,7 @@ impl Video {
             VideoOp::List(list) => self.list(*list, now),
             VideoOp::Read(part) => {
                 let reserved = part.reserved;
-                self.block(part.block)
-                    .map(|block| Found::Part { block, reserved })
+                self.block(part.block).map(|block| Found::Part { block, reserved })
             }
             _ => return None,
         };
@@ -50,23 +49,14 @@ impl Video {
 
     fn list(&self, mut list: List, now: Millis) -> Option<Found> {
         list.select = list.select.server_ms(self.kept_since_ms(now)..);
-        let pages = self
-            .all_pages()
-            .filter_map(|page| Some((page.block, page.bounds.as_ref()?)));
+        let pages = self.all_pages().filter_map(|page| Some((page.block, page.bounds.as_ref()?)));
         let mut pages = pages.filter(|(_, bounds)| bounds.overlaps(&list.select));
         let ((block, _), resume) = match list.is_reverse {
             false => (pages.next()?, pages.next().map(|(_, next)| next.positions.min)),
-            true => (
-                pages.next_back()?,
-                pages.next_back().map(|(_, next)| next.positions.max),
-            ),
+            true => (pages.next_back()?, pages.next_back().map(|(_, next)| next.positions.max)),
         };
         let first_block = self.block_numbers().start;
-        let listing = Listing {
-            list,
-            first_block,
-            resume,
-        };
+        let listing = Listing { list, first_block, resume };
         Some(match block {
             Some(block) => Found::Page(self.block(block)?, listing),
             None => Found::Ready(listing.of(self.open.iter().map(|(_, row)| row))),
@@ -90,10 +80,7 @@ impl Listing {
         }
         wanted.truncate(usize::try_from(self.list.limit).unwrap_or(usize::MAX));
         let first = wanted.first().filter(|_| self.list.wants_header);
-        let rows = wanted.iter().map(|&(row, _)| Fragment {
-            header: None,
-            ..row.clone()
-        });
+        let rows = wanted.iter().map(|&(row, _)| Fragment { header: None, ..row.clone() });
         VideoReply {
             data: first.and_then(|(_, header)| header.cloned()),
             fragments: rows.collect(),
@@ -116,10 +103,7 @@ impl FromFiles for Found {
     fn remote(&mut self) -> Option<&mut RemoteRead> {
         match self {
             Found::Page(Block::Remote(remote), _)
-            | Found::Part {
-                block: Block::Remote(remote),
-                ..
-            } => Some(remote),
+            | Found::Part { block: Block::Remote(remote), .. } => Some(remote),
             _ => None,
         }
     }
@@ -132,10 +116,7 @@ impl FromFiles for Found {
                 // After a recovery, the block may belong to another fragment.
                 let block = block.read()?;
                 let data = block.strip_prefix(&reserved.to_le_bytes());
-                VideoReply {
-                    data: data.map(|data| block.slice_ref(data)),
-                    ..VideoReply::default()
-                }
+                VideoReply { data: data.map(|data| block.slice_ref(data)), ..VideoReply::default() }
             }
         })
     }

@@ -56,8 +56,7 @@ impl Receipt {
 impl Video {
     /// The receipt of an earlier attempt.
     pub(super) fn receipt(&self, reserved: u64) -> Option<&Receipt> {
-        self.newest_receipts()
-            .find(|receipt| receipt.reserved == reserved)
+        self.newest_receipts().find(|receipt| receipt.reserved == reserved)
     }
 
     /// The receipt for a first attempt. It has a number only if the fragment is a resend.
@@ -101,10 +100,7 @@ impl Video {
                 connections.extend(receipt.resumes.filter(|other| *other < connection));
             }
         }
-        let open = self
-            .receipts
-            .iter()
-            .filter(|(_, receipt)| receipt.ended.is_none());
+        let open = self.receipts.iter().filter(|(_, receipt)| receipt.ended.is_none());
         let ended = open.filter(|(_, receipt)| connections.contains(&receipt.connection));
         let ended: Vec<u64> = ended.map(|(key, _)| key).collect();
         for key in ended {

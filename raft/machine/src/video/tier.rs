@@ -18,10 +18,7 @@ impl Tiered for Video {
     /// A stream with a size limit is only a short buffer, and stays local.
     fn candidates(&self) -> Box<dyn Iterator<Item = (Extent, Payload)> + '_> {
         let numbers = self.blocks.numbers();
-        let pages = self
-            .all_pages()
-            .rev()
-            .take_while(|_| self.meta.settings.bytes_max == 0);
+        let pages = self.all_pages().rev().take_while(|_| self.meta.settings.bytes_max == 0);
         let pages = pages.take_while(|page| page.block.is_none_or(|last| last >= numbers.start));
         let mut pages: Vec<_> = pages.collect();
         Box::new(numbers.map_while(move |number| {

@@ -17,10 +17,8 @@ pub(crate) fn directory<I: Interpreter>(name: &str, interpreter: impl Fn() -> I)
     let mut paths: Vec<_> = entries.map(|entry| entry.expect("an entry").path()).collect();
     paths.sort();
     assert!(!paths.is_empty(), "no stories in {}", directory.display());
-    let wrong: Vec<String> = paths
-        .iter()
-        .filter_map(|path| check(path, &mut interpreter()).err())
-        .collect();
+    let wrong: Vec<String> =
+        paths.iter().filter_map(|path| check(path, &mut interpreter()).err()).collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
@@ -60,21 +58,12 @@ fn retell(story: &str, interpreter: &mut impl Interpreter) -> String {
 fn differences(expected: &str, actual: &str) -> String {
     let (expected, actual): (Vec<_>, Vec<_>) =
         (expected.lines().collect(), actual.lines().collect());
-    let same = expected
-        .iter()
-        .zip(&actual)
-        .take_while(|(left, right)| left == right)
-        .count();
+    let same = expected.iter().zip(&actual).take_while(|(left, right)| left == right).count();
     let show = |lines: &[&str], sign: &str| {
         let shown = lines.iter().skip(same).take(6);
         shown.map(|line| format!("{sign} {line}\n")).collect::<String>()
     };
     let before = &actual[same.saturating_sub(4)..same];
     let before: String = before.iter().map(|line| format!("  {line}\n")).collect();
-    format!(
-        "line {}:\n{before}{}{}",
-        same + 1,
-        show(&expected, "-"),
-        show(&actual, "+")
-    )
+    format!("line {}:\n{before}{}{}", same + 1, show(&expected, "-"), show(&actual, "+"))
 }

@@ -34,10 +34,7 @@ pub(crate) struct Script {
 
 impl Script {
     pub(crate) fn new() -> Script {
-        Script {
-            machine: Machine::new(MachineKind::Shard),
-            now: 0,
-        }
+        Script { machine: Machine::new(MachineKind::Shard), now: 0 }
     }
 
     fn shard(&self) -> &Shard {
@@ -88,9 +85,7 @@ impl Interpreter for Script {
                 bytes_per_second: line.number("bytes").unwrap_or(0),
                 ..Configure::default()
             }),
-            "put" => ShardOp::Put(PutRecords {
-                entries: entries(&line),
-            }),
+            "put" => ShardOp::Put(PutRecords { entries: entries(&line) }),
             "produce" => ShardOp::Produce(Produce {
                 producer: format!("{:016}", line.number("producer").expect("an id")).into(),
                 sequence: line.number("sequence").expect("a sequence number"),
@@ -105,35 +100,25 @@ impl Interpreter for Script {
                 }
                 return Vec::new();
             }
-            "level" => ShardOp::SetLevel(SetLevel {
-                to: line.number("to").expect("a level") as u32,
-            }),
+            "level" => {
+                ShardOp::SetLevel(SetLevel { to: line.number("to").expect("a level") as u32 })
+            }
             "recall" => ShardOp::Recall(Recall {}),
             "close" => ShardOp::Close(CloseShard {}),
             "expire" => ShardOp::Expire(Expire {}),
             other => panic!("no verb `{other}`"),
         };
-        let command = ShardCommand {
-            invocation: line.invocation(),
-            op: Some(op),
-        };
+        let command = ShardCommand { invocation: line.invocation(), op: Some(op) };
         let reply = apply(&mut self.machine, self.now, command.encode_to_vec());
         let answer = reply.message::<ShardReply>();
         vec![match answer.and_then(|reply| reply.answer.as_ref()) {
             Some(ShardAnswer::Done(_)) => "ok".to_owned(),
             Some(ShardAnswer::Placed(placed)) => tell_placed(placed),
             Some(ShardAnswer::Produced(call)) => {
-                return call
-                    .attempts
-                    .iter()
-                    .map(|attempt| tell_placed(&attempt.into()))
-                    .collect();
+                return call.attempts.iter().map(|attempt| tell_placed(&attempt.into())).collect();
             }
             Some(ShardAnswer::Rejected(why)) => {
-                format!(
-                    "rejected: {:?}",
-                    ShardRejection::try_from(*why).expect("a reason")
-                )
+                format!("rejected: {:?}", ShardRejection::try_from(*why).expect("a reason"))
             }
             Some(ShardAnswer::Span(span)) => tell_span(span),
             _ => format!("{reply:?}"),
@@ -153,9 +138,8 @@ fn entries(line: &Line) -> Vec<RecordEntry> {
 
 fn tell_placed(placed: &Placed) -> String {
     let places = placed.numbers.iter().zip(placed.first..);
-    let places: Vec<String> = places
-        .map(|(number, index)| format!("entry {number} is #{index}"))
-        .collect();
+    let places: Vec<String> =
+        places.map(|(number, index)| format!("entry {number} is #{index}")).collect();
     match places.is_empty() {
         true => "nothing was put".to_owned(),
         false => format!("at {}: {}", placed.arrived_ms, places.join(", ")),

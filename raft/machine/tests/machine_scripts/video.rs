@@ -73,26 +73,15 @@ impl Script {
     }
 
     fn list(&self, line: &Line) -> Vec<String> {
-        let times = line
-            .value("time")
-            .map_or(0..=u64::MAX, |time| span(time)..=span(time));
+        let times = line.value("time").map_or(0..=u64::MAX, |time| span(time)..=span(time));
         let list = List {
-            select: Select::ALL
-                .numbers(line.number("after").unwrap_or(0) + 1..)
-                .producer_ms(times),
+            select: Select::ALL.numbers(line.number("after").unwrap_or(0) + 1..).producer_ms(times),
             limit: line.number("max").unwrap_or(9),
             is_reverse: line.value("order").is_some(),
             wants_header: true,
         };
         let tell = |row: &Fragment| {
-            let Fragment {
-                position,
-                number,
-                reserved,
-                server_ms,
-                breaks,
-                ..
-            } = *row;
+            let Fragment { position, number, reserved, server_ms, breaks, .. } = *row;
             if line.verb == "timeline" {
                 return format!(
                     "at {}, after {}, breaks {breaks}",
@@ -103,10 +92,7 @@ impl Script {
             let header = self.text(&VideoOp::List(List { select, ..list }));
             let part = |&block| self.text(&VideoOp::Read(ReadPart { reserved, block }));
             let parts: Vec<String> = row.blocks.iter().map(part).collect();
-            format!(
-                "{position}: #{number} at {server_ms}, {header} {}",
-                parts.join("+")
-            )
+            format!("{position}: #{number} at {server_ms}, {header} {}", parts.join("+"))
         };
         let page = self.query(&VideoOp::List(list));
         let resume = page.resume.map(|position| format!("resume at {position}"));
@@ -125,19 +111,13 @@ impl Script {
                     own.open.connection = reserved;
                     own.open.connected_ms = line.value("since").map_or(self.now, span);
                 }
-                own.open.fragment = Fragment {
-                    reserved,
-                    server_ms: self.now,
-                    ..Fragment::default()
-                };
+                own.open.fragment =
+                    Fragment { reserved, server_ms: self.now, ..Fragment::default() };
                 own.open.digest.clear();
                 return Some(format!("reserved #{reserved}"));
             }
             "put" => return self.write("begin", line, own).and(self.write("close", line, own)),
-            "append" => VideoOp::Append(Append {
-                reserved: own.open.fragment.reserved,
-                data,
-            }),
+            "append" => VideoOp::Append(Append { reserved: own.open.fragment.reserved, data }),
             "close" => {
                 let (row, header) = (&mut own.open.fragment, line.value("header").unwrap_or("h"));
                 (row.header, row.header_id) = (Some(bytes(header)), header.as_bytes()[0].into());
@@ -150,10 +130,7 @@ impl Script {
             other => panic!("no verb `{other}`"),
         };
         let reply = self.apply(own.last.insert(op).clone());
-        own.open
-            .fragment
-            .blocks
-            .extend((verb == "append").then_some(reply.block));
+        own.open.fragment.blocks.extend((verb == "append").then_some(reply.block));
         own.reserved = Some(reply.reserved).filter(|reserved| *reserved > 0);
         own.reserved.map(|_| match reply.number {
             Some(number) if reply.is_resend => format!("resend of #{number}"),
@@ -218,19 +195,13 @@ impl Interpreter for Script {
         self.saved.retain(|key, _| !delta.deletes.contains(key));
         self.saved.extend(delta.puts.into_iter().map(encode));
         let saved = Machine::load(MachineKind::Video, self.saved.clone());
-        assert_eq!(
-            saved.expect("deltas can be loaded").digest(),
-            self.machine.digest()
-        );
+        assert_eq!(saved.expect("deltas can be loaded").digest(), self.machine.digest());
         let (mut cursor, mut scanned) = (self.machine.scan(), Vec::new());
         while !cursor.is_done() {
             scanned.extend(self.machine.next_rows(&mut cursor, 300).into_iter().map(encode));
         }
         let scanned = Machine::load(MachineKind::Video, scanned);
-        assert_eq!(
-            scanned.expect("a scan can be loaded").digest(),
-            self.machine.digest()
-        );
+        assert_eq!(scanned.expect("a scan can be loaded").digest(), self.machine.digest());
         self.machine = reload(&self.machine);
         told
     }
@@ -243,15 +214,10 @@ fn the_index_and_the_outbox_stay_small_and_a_page_has_a_header_once() {
     for n in 0..5_120 {
         script.step(&format!("put A f{n} header={header} notify=x"));
     }
-    assert_eq!(
-        script.video().notifications().next().map(|(number, _)| number),
-        Some(4_121)
-    );
+    assert_eq!(script.video().notifications().next().map(|(number, _)| number), Some(4_121));
     script.step("notified to=5120");
     let rows = script.machine.rows();
-    let in_memory = rows
-        .iter()
-        .filter(|row| row.key[0] != raft_machine::tables::MESSAGES);
+    let in_memory = rows.iter().filter(|row| row.key[0] != raft_machine::tables::MESSAGES);
     assert!(in_memory.count() < 800);
     assert!(script.machine.stored_bytes() < 5_120 * 400);
 }

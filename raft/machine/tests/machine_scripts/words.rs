@@ -19,10 +19,7 @@ impl<'a> Line<'a> {
             *now = span(words.next().expect("a time after `at`"));
         }
         let verb = words.next().expect("a verb");
-        Line {
-            verb,
-            words: words.collect(),
-        }
+        Line { verb, words: words.collect() }
     }
 
     /// Everything after the verb.
@@ -48,9 +45,7 @@ impl<'a> Line<'a> {
 
 /// The value of `name=value` among words.
 pub(crate) fn value<'a>(words: &[&'a str], name: &str) -> Option<&'a str> {
-    words
-        .iter()
-        .find_map(|word| word.strip_prefix(name)?.strip_prefix('='))
+    words.iter().find_map(|word| word.strip_prefix(name)?.strip_prefix('='))
 }
 
 pub(crate) fn invocation(name: &str) -> Bytes {
@@ -66,9 +61,7 @@ pub(crate) fn number(text: &str) -> u64 {
 /// `250`, `30s`, `5m`, `12h` or `4d` in milliseconds.
 pub(crate) fn span(text: &str) -> u64 {
     let units = [("s", 1_000), ("m", 60_000), ("h", 3_600_000), ("d", 86_400_000)];
-    let unit = units
-        .iter()
-        .find_map(|(unit, ms)| Some((text.strip_suffix(unit)?, ms)));
+    let unit = units.iter().find_map(|(unit, ms)| Some((text.strip_suffix(unit)?, ms)));
     unit.map_or_else(|| number(text), |(count, ms)| number(count) * ms)
 }
 
@@ -80,20 +73,12 @@ pub(crate) fn apply(machine: &mut Machine, now_ms: u64, command: impl Into<Bytes
 
 /// A batch of one command. The seed follows from the time: stories do not show ids as they are.
 pub(crate) fn batch(now_ms: u64, command: impl Into<Bytes>) -> Batch {
-    Batch {
-        now_ms,
-        seed: now_ms ^ 0x5eed,
-        commands: vec![command.into()],
-        ..Batch::default()
-    }
+    Batch { now_ms, seed: now_ms ^ 0x5eed, commands: vec![command.into()], ..Batch::default() }
 }
 
 /// The machine as its rows bring it back.
 pub(crate) fn reload(machine: &Machine) -> Machine {
-    let rows = machine
-        .rows()
-        .into_iter()
-        .map(|row| (row.key, row.value.encode()));
+    let rows = machine.rows().into_iter().map(|row| (row.key, row.value.encode()));
     let loaded = Machine::load(machine.kind(), rows).expect("its own rows can be loaded");
     assert_eq!(loaded.digest(), machine.digest(), "a loaded machine differs");
     loaded

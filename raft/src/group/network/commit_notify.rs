@@ -82,16 +82,10 @@ mod tests {
     async fn a_commit_index_goes_with_the_next_entries_or_by_itself_after_a_while() {
         let (leases, _) = leases(QUEUE);
         let mut entries = heartbeat(TERM, 8);
-        entries.entries.push(Entry {
-            log_id: LogId::new_term_index(TERM, 8),
-            payload: EntryPayload::Blank,
-        });
-        let requests = [
-            heartbeat(TERM, 6),
-            heartbeat(TERM, 7),
-            entries,
-            heartbeat(TERM, 9),
-        ];
+        entries
+            .entries
+            .push(Entry { log_id: LogId::new_term_index(TERM, 8), payload: EntryPayload::Blank });
+        let requests = [heartbeat(TERM, 6), heartbeat(TERM, 7), entries, heartbeat(TERM, 9)];
         let requests = stream::iter(requests).chain(stream::pending());
         let mut sent = std::pin::pin!(leases.in_time(FOLLOWER, requests));
 
@@ -101,10 +95,7 @@ mod tests {
         assert_eq!(begun.elapsed(), Duration::ZERO);
         let (second, urgency) = sent.next().await.unwrap();
         assert_eq!(second.leader_commit.unwrap().index, 8);
-        assert_eq!(
-            (begun.elapsed(), urgency),
-            (COMMIT_DELAY_MAX, Urgency::Deferrable)
-        );
+        assert_eq!((begun.elapsed(), urgency), (COMMIT_DELAY_MAX, Urgency::Deferrable));
     }
 
     #[tokio::test(start_paused = true)]

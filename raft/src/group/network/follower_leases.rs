@@ -161,11 +161,7 @@ pub(super) mod tests {
         time.pass(299);
         assert_eq!(urgency(&old), Urgency::Redundant);
         time.pass(1);
-        assert_eq!(
-            urgency(&old),
-            Urgency::Urgent,
-            "its node has not answered for long"
-        );
+        assert_eq!(urgency(&old), Urgency::Urgent, "its node has not answered for long");
 
         let (other_epoch, time) = leases(QUEUE);
         time.pass(1);
@@ -181,10 +177,6 @@ pub(super) mod tests {
 
         let (leaving, _) = leases(QUEUE);
         leaving.given_up.store(TERM, Ordering::Release);
-        assert_eq!(
-            urgency(&leaving),
-            Urgency::Urgent,
-            "this node has chosen another leader"
-        );
+        assert_eq!(urgency(&leaving), Urgency::Urgent, "this node has chosen another leader");
     }
 }

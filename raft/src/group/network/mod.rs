@@ -97,10 +97,7 @@ impl RaftNetworkFactory<TypeConfig> for Network {
     }
 
     async fn new_heartbeat_client(&mut self, target: NodeId, node: &EmptyNode) -> Connection {
-        Connection {
-            is_for_heartbeats: true,
-            ..self.new_client(target, node).await
-        }
+        Connection { is_for_heartbeats: true, ..self.new_client(target, node).await }
     }
 }
 
@@ -144,13 +141,9 @@ impl Connection {
                 return Err(unreachable(&CallError::Unreachable(target)));
             };
             call.await.map_err(|error| match error {
-                CallError::Timeout(_) => Timeout {
-                    action: kind,
-                    id: me,
-                    target,
-                    timeout: deadline,
+                CallError::Timeout(_) => {
+                    Timeout { action: kind, id: me, target, timeout: deadline }.into()
                 }
-                .into(),
                 CallError::Superseded(_, epoch) => {
                     epoch::note(&superseded, epoch);
                     unreachable(&error)
@@ -246,8 +239,7 @@ impl Connection {
             true => self.log.is_durable(LogIndex(index)),
             false => self.acks.has(leader.term, node, index),
         });
-        self.is_spare
-            .send_if_modified(|was| std::mem::replace(was, is_spare) != is_spare);
+        self.is_spare.send_if_modified(|was| std::mem::replace(was, is_spare) != is_spare);
     }
 
     async fn ballot(
@@ -302,11 +294,7 @@ impl RaftNetworkV2<TypeConfig> for Connection {
         request: AppendEntriesRequest<TypeConfig>,
         option: RPCOption,
     ) -> Result<AppendEntriesResponse<TypeConfig>, RpcError> {
-        let deadline = if request.entries.is_empty() {
-            option.hard_ttl()
-        } else {
-            APPEND_DEADLINE
-        };
+        let deadline = if request.entries.is_empty() { option.hard_ttl() } else { APPEND_DEADLINE };
         Ok(match self.append(&request, deadline, false).await? {
             Ok(_) => AppendEntriesResponse::Success,
             Err(StreamAppendError::Conflict(_)) => AppendEntriesResponse::Conflict,
@@ -354,8 +342,7 @@ impl RaftNetworkV2<TypeConfig> for Connection {
         request: VoteRequest<TypeConfig>,
         option: RPCOption,
     ) -> Result<VoteResponse<TypeConfig>, RpcError> {
-        self.ballot(Body::Vote(wire::ballot_to(&request)), &request.vote, option)
-            .await
+        self.ballot(Body::Vote(wire::ballot_to(&request)), &request.vote, option).await
     }
 
     async fn pre_vote(
@@ -363,8 +350,7 @@ impl RaftNetworkV2<TypeConfig> for Connection {
         request: VoteRequest<TypeConfig>,
         option: RPCOption,
     ) -> Result<VoteResponse<TypeConfig>, RpcError> {
-        self.ballot(Body::PreVote(wire::ballot_to(&request)), &request.vote, option)
-            .await
+        self.ballot(Body::PreVote(wire::ballot_to(&request)), &request.vote, option).await
     }
 
     async fn full_snapshot(
@@ -395,10 +381,7 @@ impl RaftNetworkV2<TypeConfig> for Connection {
         option: RPCOption,
     ) -> Result<openraft::raft::TransferLeaderResponse<TypeConfig>, RpcError> {
         let body = Body::Transfer(wire::transfer_to(&request));
-        match self
-            .call(RPCTypes::TransferLeader, body, option.hard_ttl())
-            .await?
-        {
+        match self.call(RPCTypes::TransferLeader, body, option.hard_ttl()).await? {
             Body::TransferReply(pb::TransferReply { accepted: true }) => Ok(Ok(())),
             Body::TransferReply(_) => {
                 Err(network(&AnyError::error("the leadership transfer was rejected")))

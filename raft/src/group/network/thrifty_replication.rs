@@ -114,10 +114,7 @@ mod tests {
     /// An append of one entry, while those up to index 5 are committed.
     fn append(index: u64) -> Request {
         let mut request = heartbeat(TERM, 6);
-        request.entries.push(Entry {
-            log_id: log_id(TERM, index),
-            payload: EntryPayload::Blank,
-        });
+        request.entries.push(Entry { log_id: log_id(TERM, index), payload: EntryPayload::Blank });
         request
     }
 
@@ -127,20 +124,14 @@ mod tests {
         assert_eq!(spares(&among(&[&[1, 2, 3, 4, 5]]), &[1, 2, 5, 3, 4]), [3, 4]);
         assert_eq!(spares(&among(&[&[1, 2, 3]]), &[1, 8, 2, 3, 9]), [3], "learners");
         assert!(spares(&among(&[&[1, 2, 3], &[1, 2, 4]]), &[1, 3, 2, 4]).is_empty());
-        assert!(
-            spares(&among(&[&[1, 2, 3]]), &[3, 2]).is_empty(),
-            "the leader is slow"
-        );
+        assert!(spares(&among(&[&[1, 2, 3]]), &[3, 2]).is_empty(), "the leader is slow");
         assert!(spares(&ThriftyReplication::default(), &[1, 3, 2]).is_empty());
     }
 
     #[test]
     fn pauses_are_shorter_while_entries_come_faster() {
         let after = |last, entries| next_pause(Duration::from_millis(last), entries).as_millis();
-        assert_eq!(
-            [after(20, 40), after(4, 8), after(4, 1), after(1, 64)],
-            [4, 4, 20, 1]
-        );
+        assert_eq!([after(20, 40), after(4, 8), after(4, 1), after(1, 64)], [4, 4, 20, 1]);
     }
 
     #[tokio::test(start_paused = true)]

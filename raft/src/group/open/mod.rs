@@ -50,11 +50,7 @@ pub struct Timing {
 
 impl Default for Timing {
     fn default() -> Timing {
-        Timing {
-            heartbeat_ms: 150,
-            election_min_ms: 300,
-            election_max_ms: 600,
-        }
+        Timing { heartbeat_ms: 150, election_min_ms: 300, election_max_ms: 600 }
     }
 }
 
@@ -161,13 +157,7 @@ pub(crate) async fn open(
     }
     let term = vote.map_or(0, |vote| vote.leader_id.term);
     let own = epoch::of_term(last.as_ref().map_or(term, |last| term.max(*last.leader_id)));
-    let opening = Opening {
-        deps,
-        id,
-        kind,
-        replicas,
-        closed,
-    };
+    let opening = Opening { deps, id, kind, replicas, closed };
     let replica = opening.state(&log, last.as_ref(), own, origin).await?;
     // A joining replica has a state by now.
     let is_new = last.is_none() && replica.is_none();
@@ -184,11 +174,7 @@ pub(crate) async fn open(
     if let Some(probe) = &deps.env.probe {
         let last = log.get_log_state().await?.last_log_id;
         let end = last.map_or(0, |last| last.index + 1);
-        let kept = RecoveredState {
-            applied: *replica.applied().borrow(),
-            end,
-            term,
-        };
+        let kept = RecoveredState { applied: *replica.applied().borrow(), end, term };
         probe.opened(id, kept);
     }
     if let Some(initial) = new_group {
@@ -255,13 +241,7 @@ impl Opening<'_> {
         wanted: Wanted,
         epoch: u64,
     ) -> Result<Option<Replica>, OpenError> {
-        let Opening {
-            deps,
-            id,
-            kind,
-            replicas,
-            ..
-        } = *self;
+        let Opening { deps, id, kind, replicas, .. } = *self;
         let begun_with = deps.fetches.begun_with(id);
         let first = replicas.iter().filter(|node| Some(**node) == begun_with);
         let others = replicas.iter().filter(|node| Some(**node) != begun_with);
@@ -273,11 +253,7 @@ impl Opening<'_> {
                 wanted,
                 own: None,
                 // Only the latest state must come from the leader.
-                replicas: if matches!(wanted, Wanted::Latest) {
-                    replicas
-                } else {
-                    &[]
-                },
+                replicas: if matches!(wanted, Wanted::Latest) { replicas } else { &[] },
             };
             let mut fetched = match download.run().await {
                 Ok(fetched) => fetched,
@@ -293,11 +269,7 @@ impl Opening<'_> {
                 tracing::debug!(group = %id, %node, "this peer's snapshot is from an earlier epoch");
                 continue;
             }
-            match deps
-                .checkpointer
-                .commit(id, wire::header_to(&meta, level), kind)
-                .await
-            {
+            match deps.checkpointer.commit(id, wire::header_to(&meta, level), kind).await {
                 Ok(machine) => {
                     tracing::info!(group = %id, %node, "the state was fetched");
                     return Ok(Some(Replica::with(machine, meta)));

@@ -115,11 +115,7 @@ impl Gatherer {
     }
 
     fn members(&self) -> Arc<StoredMembership> {
-        self.raft
-            .server_metrics()
-            .borrow_watched()
-            .membership_config
-            .clone()
+        self.raft.server_metrics().borrow_watched().membership_config.clone()
     }
 
     fn gather(
@@ -169,17 +165,9 @@ impl Gatherer {
         if !proposals.is_empty() {
             self.meter.full.fetch_add(1, Ordering::Relaxed);
         }
-        let batch = Batch {
-            now_ms: now.0,
-            seed: self.env.random.next_u64(),
-            commands,
-            remember_bytes,
-        };
-        let stamped = if planted(Bug::LevelTooEarly) {
-            Level::ZERO
-        } else {
-            level
-        };
+        let batch =
+            Batch { now_ms: now.0, seed: self.env.random.next_u64(), commands, remember_bytes };
+        let stamped = if planted(Bug::LevelTooEarly) { Level::ZERO } else { level };
         (batch, stamped, waiting)
     }
 
@@ -290,12 +278,7 @@ fn lacks_lease(raft: &RaftHandle) -> bool {
     let metrics = metrics.borrow_watched();
     let answered = metrics.last_quorum_acked;
     answered.is_some_and(|at| at.elapsed() >= lease)
-        && metrics
-            .membership_config
-            .membership()
-            .voter_ids()
-            .nth(1)
-            .is_some()
+        && metrics.membership_config.membership().voter_ids().nth(1).is_some()
 }
 
 /// Returns when a majority has answered a heartbeat, or after a short time.

@@ -92,11 +92,7 @@ impl Proposer {
             thrifty,
         };
         tokio::spawn(gatherer.run(proposals));
-        Proposer {
-            queue,
-            meter,
-            of_node: deps.in_flight.clone(),
-        }
+        Proposer { queue, meter, of_node: deps.in_flight.clone() }
     }
 
     /// The load so far.
@@ -167,10 +163,7 @@ struct ReplyTo {
 impl ReplyTo {
     fn new(sender: oneshot::Sender<Result<Reply, ProposeError>>, meter: Arc<Meter>) -> ReplyTo {
         meter.unanswered.fetch_add(1, Ordering::AcqRel);
-        ReplyTo {
-            sender: Some(sender),
-            meter,
-        }
+        ReplyTo { sender: Some(sender), meter }
     }
 
     /// Whether the caller has left.

@@ -106,10 +106,7 @@ impl Download<'_> {
         let mut connection = None;
         loop {
             tokio::time::sleep(REASSURE).await;
-            let request = pb::SnapshotRequest {
-                elsewhere: true,
-                ..self.request(self.from)
-            };
+            let request = pb::SnapshotRequest { elsewhere: true, ..self.request(self.from) };
             let _ = self.read(&mut connection, request).await;
         }
     }
@@ -169,17 +166,11 @@ impl Download<'_> {
         connection: &mut Option<Connection>,
     ) -> Result<pb::SnapshotChunk, Status> {
         let is_final = from == self.from;
-        let held = self
-            .held(fetch, self.own.filter(|_| is_final))
-            .await
-            .map_err(aborted)?;
+        let held = self.held(fetch, self.own.filter(|_| is_final)).await.map_err(aborted)?;
         // Without payloads it still tells whether a follower is of the same epoch.
         let held = held.filter(|held| !is_final || !held.bounds.is_empty());
         let may_omit = held.is_some();
-        let request = pb::SnapshotRequest {
-            held,
-            ..self.request(from)
-        };
+        let request = pb::SnapshotRequest { held, ..self.request(from) };
         let chunk = self.read(connection, request).await?;
         let keeps = may_omit && chunk.omits;
         if !keeps && !is_final {
@@ -209,9 +200,7 @@ impl Download<'_> {
         };
         if let Some(own) = own.filter(|_| bounds.is_empty() && !fetch.needs_all) {
             fetch.drop_payloads();
-            store
-                .run(group, move |store| store.borrow_payloads(group))
-                .await?;
+            store.run(group, move |store| store.borrow_payloads(group)).await?;
             bounds = staged().await?;
             fetch.borrows = !bounds.is_empty();
             // Read last, so that it covers the checkpoint.

@@ -74,11 +74,7 @@ impl Fetch {
 
     /// Makes sure that no later transfer builds on what is staged.
     pub(crate) fn drop_payloads(&mut self) {
-        *self = Fetch {
-            needs_all: self.needs_all,
-            used: Some(Instant::now()),
-            ..Fetch::default()
-        };
+        *self = Fetch { needs_all: self.needs_all, used: Some(Instant::now()), ..Fetch::default() };
     }
 
     /// Empties the staged snapshot for a new transfer, but for the payloads if it `keeps` them.
@@ -90,9 +86,7 @@ impl Fetch {
     ) -> Result<(), Status> {
         self.end_transfer();
         let staged = if keeps {
-            deps.checkpointer
-                .run(group, move |store| store.restage(group))
-                .await
+            deps.checkpointer.run(group, move |store| store.restage(group)).await
         } else {
             self.drop_payloads();
             deps.checkpointer.stage(group, Delta::whole(Vec::new())).await
@@ -135,9 +129,7 @@ impl Fetch {
         }
         let staged = async {
             if !omitted.is_empty() {
-                deps.checkpointer
-                    .run(group, move |store| store.keep(group, omitted))
-                    .await?;
+                deps.checkpointer.run(group, move |store| store.keep(group, omitted)).await?;
             }
             deps.checkpointer.stage(group, part).await
         };
@@ -168,11 +160,7 @@ pub(crate) type Hold = OwnedMutexGuard<Fetch>;
 
 impl Default for Fetches {
     fn default() -> Fetches {
-        Fetches {
-            of: Arc::default(),
-            slots: Arc::new(Semaphore::new(SLOTS)),
-            room: Arc::default(),
-        }
+        Fetches { of: Arc::default(), slots: Arc::new(Semaphore::new(SLOTS)), room: Arc::default() }
     }
 }
 
@@ -217,12 +205,8 @@ impl Fetches {
 
     /// Removes abandoned downloads.
     pub(crate) async fn sweep(&self, checkpointer: &Checkpointer) -> Result<(), StoreError> {
-        let all: Vec<_> = self
-            .of
-            .lock()
-            .iter()
-            .map(|(group, fetch)| (*group, fetch.clone()))
-            .collect();
+        let all: Vec<_> =
+            self.of.lock().iter().map(|(group, fetch)| (*group, fetch.clone())).collect();
         for (group, fetch) in all {
             if let Ok(mut fetch) = fetch.try_lock()
                 && fetch.used.is_some_and(|used| used.elapsed() > RESUME_TIMEOUT)

@@ -144,20 +144,13 @@ impl Group {
             fetched.ok_or_else(|| Status::aborted("the replica is being closed"))??;
         let malformed = |e: io::Error| Status::data_loss(e.to_string());
         let (meta, level) = wire::header_from(&header, self.deps.env.level).map_err(malformed)?;
-        if meta
-            .last_log_id
-            .as_ref()
-            .is_some_and(|last| *last.leader_id > vote.leader_id.term)
-        {
+        if meta.last_log_id.as_ref().is_some_and(|last| *last.leader_id > vote.leader_id.term) {
             return Err(Status::aborted("there is a newer leader"));
         }
         if meta.last_log_id.is_none_or(|last| last.index < offer.applied) {
             return Err(Status::aborted("the snapshot is older than the one offered"));
         }
-        let snapshot = Snapshot {
-            meta,
-            snapshot: Rows::Staged(hold, level),
-        };
+        let snapshot = Snapshot { meta, snapshot: Rows::Staged(hold, level) };
         let taken = self.raft.install_full_snapshot(vote, snapshot).await;
         let taken = taken.map_err(|e| Status::failed_precondition(e.to_string()))?;
         // A snapshot that was not installed is still staged. A newer leader can use its payloads.

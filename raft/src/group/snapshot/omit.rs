@@ -32,11 +32,7 @@ pub(super) struct Omissions {
 
 impl Omissions {
     pub(super) fn new(held: Option<Numbers>, state_bytes: u64) -> Omissions {
-        Omissions {
-            held,
-            left_bytes: state_bytes,
-            is_past_held: false,
-        }
+        Omissions { held, left_bytes: state_bytes, is_past_held: false }
     }
 
     pub(super) fn omits(&self, (key, value): &RowUpdate) -> bool {
@@ -66,11 +62,7 @@ pub(super) fn omitted_row((key, value): RowUpdate) -> pb::SnapshotRow {
         Some(RowValue::Message(message)) => message.encode_history(),
         _ => None,
     };
-    pb::SnapshotRow {
-        key,
-        value: Some(history.unwrap_or_default()),
-        omitted: true,
-    }
+    pb::SnapshotRow { key, value: Some(history.unwrap_or_default()), omitted: true }
 }
 
 impl Group {
@@ -95,9 +87,9 @@ impl Group {
             drop(tokio::time::timeout(APPLY_TIMEOUT, caught_up).await);
         }
         match in_epoch() {
-            Some(applied) if applied.index < as_of.index => Err(Status::failed_precondition(
-                "this replica is behind the held payloads",
-            )),
+            Some(applied) if applied.index < as_of.index => {
+                Err(Status::failed_precondition("this replica is behind the held payloads"))
+            }
             applied => Ok(applied.map(|_| numbers)),
         }
     }

@@ -34,12 +34,7 @@ impl Room {
             }
             return Ok(());
         }
-        if self
-            .0
-            .lock()
-            .insert(group, (lacking_bytes, Instant::now()))
-            .is_none()
-        {
+        if self.0.lock().insert(group, (lacking_bytes, Instant::now())).is_none() {
             tracing::warn!(%group, lacking_bytes, room_bytes,
                 "a replica cannot catch up: this node's disk has no room for what it lacks");
         }
@@ -65,9 +60,7 @@ impl Room {
     pub(crate) fn waiting_bytes(&self) -> u64 {
         let mut waiting = self.0.lock();
         waiting.retain(|_, (_, at)| at.elapsed() < FORGET);
-        waiting
-            .values()
-            .fold(0, |sum, (bytes, _)| sum.saturating_add(*bytes))
+        waiting.values().fold(0, |sum, (bytes, _)| sum.saturating_add(*bytes))
     }
 }
 

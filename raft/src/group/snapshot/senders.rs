@@ -74,10 +74,7 @@ impl SnapshotSenders {
 
     /// Whether it still is.
     pub(crate) fn is_elsewhere(&self, node: NodeId) -> bool {
-        self.elsewhere
-            .lock()
-            .get(&node)
-            .is_some_and(|at| at.elapsed() < ELSEWHERE_MAX)
+        self.elsewhere.lock().get(&node).is_some_and(|at| at.elapsed() < ELSEWHERE_MAX)
     }
 
     /// Notes that a follower had no room for an offered snapshot.
@@ -114,9 +111,7 @@ impl SnapshotSenders {
     /// least this one, and the log keeps what follows it.
     pub(crate) fn oldest(&self) -> Option<SnapshotMeta> {
         let open = self.open.lock();
-        let sealed = open
-            .iter()
-            .filter(|sender| sender.to != BACKUP && !sender.has_gone_on());
+        let sealed = open.iter().filter(|sender| sender.to != BACKUP && !sender.has_gone_on());
         let sealed = sealed.filter_map(|sender| sender.sealed());
         sealed.min_by_key(|meta| meta.last_log_id)
     }
@@ -144,9 +139,7 @@ impl SnapshotSenders {
     pub(crate) fn log_begins(&self, first: u64) -> bool {
         let mut open = self.open.lock();
         let before = open.len();
-        retain(&mut open, |sender| {
-            sender.needs().is_none_or(|needs| needs >= first)
-        });
+        retain(&mut open, |sender| sender.needs().is_none_or(|needs| needs >= first));
         open.len() < before
     }
 

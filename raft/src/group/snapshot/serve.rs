@@ -79,11 +79,8 @@ impl Group {
         if number != next {
             return Err(begin_anew("the requested chunk is out of order"));
         }
-        let mut chunk = pb::SnapshotChunk {
-            snapshot_id: sender.id,
-            number: next,
-            ..Default::default()
-        };
+        let mut chunk =
+            pb::SnapshotChunk { snapshot_id: sender.id, number: next, ..Default::default() };
         if progress.drawn.is_empty() {
             chunk.header = self.draw(sender, &mut progress).await?;
         }
@@ -102,9 +99,7 @@ impl Group {
         let lacking_bytes = progress.omissions.count(progress.drawn.drain(..count));
         if self.deps.env.level >= Level::SEVENTEEN {
             // Read after the rows, so that it covers them.
-            chunk.applied = self
-                .replica
-                .view(|state| state.applied.as_ref().map(wire::log_id_to));
+            chunk.applied = self.replica.view(|state| state.applied.as_ref().map(wire::log_id_to));
             chunk.omits = progress.omissions.held.is_some();
             chunk.lacking_bytes = lacking_bytes;
         }
@@ -131,9 +126,7 @@ impl Group {
         let sender = self.replica.view(|state| {
             let applied = state.applied.as_ref();
             if applied.is_none_or(|applied| applied.index < request.at_least) {
-                return Err(Status::failed_precondition(
-                    "this replica has not applied that far",
-                ));
+                return Err(Status::failed_precondition("this replica has not applied that far"));
             }
             Ok(self.replica.senders().begin(
                 id,
@@ -196,10 +189,7 @@ impl Group {
         for (key, value) in words {
             match value {
                 Some(value) => there.push(Row { key, value }),
-                None => rows.push(pb::SnapshotRow {
-                    key,
-                    ..Default::default()
-                }),
+                None => rows.push(pb::SnapshotRow { key, ..Default::default() }),
             }
         }
         let there = store::encode(&self.deps.env.io, there).await;

@@ -37,12 +37,8 @@ impl CheckpointBuilder {
             Unwritten::Kept(kept) => Some(kept),
             Unwritten::Nothing => None,
         };
-        let Changes {
-            meta,
-            level,
-            mut delta,
-            copy,
-        } = changes(&self.replica, &self.io, kept).await?;
+        let Changes { meta, level, mut delta, copy } =
+            changes(&self.replica, &self.io, kept).await?;
         // The first delta of a group has everything: there is nothing that it could build on.
         delta.clear |= is_first;
         if planted(Bug::HeaderBehindRows) {
@@ -151,9 +147,6 @@ impl RaftSnapshotBuilder<TypeConfig> for CheckpointBuilder {
             meta = SnapshotMeta::default();
         }
         drop(installed);
-        Ok(Snapshot {
-            meta,
-            snapshot: Rows::Live(self.replica.clone()),
-        })
+        Ok(Snapshot { meta, snapshot: Rows::Live(self.replica.clone()) })
     }
 }

@@ -78,8 +78,7 @@ impl StateMachine {
             format!("entry {index} of the log of {}", self.group)
         });
         known.inspect_err(|error| {
-            self.replica
-                .break_off(Cause::Level, Some(index), &error.to_string());
+            self.replica.break_off(Cause::Level, Some(index), &error.to_string());
         })?;
         let batch = Batch::decode(payload.batch()).map_err(|error| {
             let reason = format!("log entry {index} cannot be decoded: {error}");
@@ -94,23 +93,16 @@ impl StateMachine {
         let EntryPayload::Normal(payload) = &entry.payload else {
             return None;
         };
-        let log = self
-            .shard_log
-            .as_ref()
-            .filter(|_| payload.level >= Level::SEVENTEEN)?;
+        let log = self.shard_log.as_ref().filter(|_| payload.level >= Level::SEVENTEEN)?;
         log.set_retention(if leads { Retention::Read } else { Retention::Kept });
-        Some(LogEntry {
-            index: LogIndex(entry.log_id.index),
-            bytes: payload.entry(&entry.log_id)?,
-        })
+        Some(LogEntry { index: LogIndex(entry.log_id.index), bytes: payload.entry(&entry.log_id)? })
     }
 
     /// Handles an unreadable entry. If the entry is at fault and not the disk, this replica stops
     /// before it.
     fn reject(&self, error: &io::Error) {
         if let Some(BadEntry { index, .. }) = BadEntry::of(error) {
-            self.replica
-                .break_off(Cause::Entry, Some(*index), &error.to_string());
+            self.replica.break_off(Cause::Entry, Some(*index), &error.to_string());
         }
     }
 }
@@ -213,10 +205,8 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
         let borrows = hold.borrows;
         hold.drop_payloads();
         let mut installed = self.installed.lock().await;
-        let machine = self
-            .checkpointer
-            .commit(self.group, wire::header_to(meta, level), self.kind)
-            .await;
+        let machine =
+            self.checkpointer.commit(self.group, wire::header_to(meta, level), self.kind).await;
         let machine = machine.map_err(|error| {
             let reason = format!("the leader's state cannot be loaded: {error}");
             let index = meta.last_log_id.map(|id| id.index);

@@ -115,18 +115,9 @@ impl Group {
         let pass = self.deps.env.random.next_u64().max(1);
         let (mut claim, mut at) = (None, Position::default());
         for number in 0..PASS_SLICES_MAX {
-            let slice = Slice {
-                number,
-                table: at.table,
-                next: at.next,
-                bytes_max: SLICE_BYTES as u64,
-            };
-            let mark = Mark {
-                pass,
-                slice: Some(slice),
-                claim,
-                slices: 0,
-            };
+            let slice =
+                Slice { number, table: at.table, next: at.next, bytes_max: SLICE_BYTES as u64 };
+            let mark = Mark { pass, slice: Some(slice), claim, slices: 0 };
             self.write_mark(mark).await?;
             let own = self.replica.ledger().own(pass, number);
             let own = tokio::time::timeout(OWN_TIMEOUT, own).await;
@@ -136,13 +127,7 @@ impl Group {
                 Some(next) => at = next,
                 None => {
                     let slices = number + 1;
-                    self.write_mark(Mark {
-                        pass,
-                        slice: None,
-                        claim,
-                        slices,
-                    })
-                    .await?;
+                    self.write_mark(Mark { pass, slice: None, claim, slices }).await?;
                     return Ok(Pass { pass, slices });
                 }
             }
@@ -186,38 +171,20 @@ impl Replica {
         if mark.slices > 0 {
             ledger.end(mark.pass, mark.slices);
         }
-        let Slice {
-            number,
-            table,
-            next,
-            bytes_max,
-        } = mark.slice?;
+        let Slice { number, table, next, bytes_max } = mark.slice?;
         // An overloaded replica skips the slice, which then counts as not compared.
         let slot = self.slices().clone().try_acquire_owned().ok()?;
         let at = Position { table, next };
-        let (rows, next) = state
-            .machine
-            .slice(at, usize::try_from(bytes_max).unwrap_or(usize::MAX));
-        Some(Cut {
-            pass: mark.pass,
-            number,
-            rows,
-            next,
-            _slot: slot,
-        })
+        let (rows, next) =
+            state.machine.slice(at, usize::try_from(bytes_max).unwrap_or(usize::MAX));
+        Some(Cut { pass: mark.pass, number, rows, next, _slot: slot })
     }
 }
 
 impl Cut {
     /// Computes the slice's digest.
     pub(in crate::group) async fn look(self, group: GroupId, replica: Arc<Replica>, io: Io) {
-        let Cut {
-            pass,
-            number,
-            rows,
-            next,
-            _slot,
-        } = self;
+        let Cut { pass, number, rows, next, _slot } = self;
         let count = rows.len() as u64;
         let encoded = match encode(&io, rows).await {
             Ok(encoded) => encoded,
@@ -228,11 +195,7 @@ impl Cut {
         };
         let hashes = encoded.iter().map(|(key, value)| row_hash(key, value));
         let digest = hashes.fold(0, u64::wrapping_add);
-        let claim = Claim {
-            number,
-            rows: count,
-            digest,
-        };
+        let claim = Claim { number, rows: count, digest };
         tell(group, replica.ledger().found(pass, Own { claim, next }));
     }
 }

@@ -22,11 +22,7 @@ fn append(call: u64, bytes: usize, deferrable: bool) -> Frame {
         deferrable,
         ..pb::Append::default()
     }));
-    Frame {
-        call,
-        group: 1,
-        body,
-    }
+    Frame { call, group: 1, body }
 }
 
 fn with_length(message: &impl Message) -> Vec<u8> {
@@ -73,10 +69,7 @@ async fn an_idle_stream_stays_open() {
 #[tokio::test(start_paused = true)]
 async fn a_keepalive_loses_no_deferred_frame() {
     let just_before = KEEPALIVE_INTERVAL - Duration::from_millis(2);
-    let sent = [
-        (just_before, append(1, 10, true)),
-        (KEEPALIVE_INTERVAL, append(2, 10, false)),
-    ];
+    let sent = [(just_before, append(1, 10, true)), (KEEPALIVE_INTERVAL, append(2, 10, false))];
     assert_eq!(through(&sent).await, sent.map(|(_, frame)| frame));
 }
 
@@ -123,10 +116,7 @@ async fn opening(bytes: &[u8]) -> Result<Option<pb::Opened>, ErrorKind> {
 
 #[tokio::test]
 async fn another_protocol_is_told_from_a_broken_stream() {
-    let opened = pb::Opened {
-        level: 8,
-        ..pb::Opened::default()
-    };
+    let opened = pb::Opened { level: 8, ..pb::Opened::default() };
     let whole = [&PREFACE[..], &with_length(&opened)].concat();
     assert_eq!(opening(&whole).await, Ok(Some(opened)));
     assert_eq!(opening(b"").await, Ok(None));

@@ -56,11 +56,7 @@ struct Gathered {
 
 impl Default for Gathered {
     fn default() -> Self {
-        Gathered {
-            frames: Vec::new(),
-            bytes: 0,
-            is_deferrable: true,
-        }
+        Gathered { frames: Vec::new(), bytes: 0, is_deferrable: true }
     }
 }
 
@@ -109,14 +105,8 @@ mod tests {
     use super::*;
 
     fn append(deferrable: bool) -> Frame {
-        let append = pb::Append {
-            deferrable,
-            ..pb::Append::default()
-        };
-        Frame {
-            body: Some(Body::Append(append)),
-            ..Frame::default()
-        }
+        let append = pb::Append { deferrable, ..pb::Append::default() };
+        Frame { body: Some(Body::Append(append)), ..Frame::default() }
     }
 
     #[tokio::test(start_paused = true)]

@@ -75,11 +75,7 @@ impl Link {
         let shared = self.shared.clone();
         async move {
             let (call, reply) = started.inspect_err(|error| shared.unanswered.count(error))?;
-            let _given_up = CancelOnDrop {
-                call,
-                shared: shared.clone(),
-                cancel,
-            };
+            let _given_up = CancelOnDrop { call, shared: shared.clone(), cancel };
             let answer = match tokio::time::timeout(deadline, reply).await {
                 Ok(Ok(Body::Failure(pb::Failure { epoch: 0, reason }))) => {
                     Err(CallError::Failed(node, reason))
@@ -109,11 +105,7 @@ impl Link {
         let call = self.shared.next_call.fetch_add(1, Ordering::Relaxed);
         let (reply_to, reply) = oneshot::channel();
         self.shared.pending.lock().insert(call, reply_to);
-        let frame = Frame {
-            call,
-            group: group.0,
-            body: Some(body),
-        };
+        let frame = Frame { call, group: group.0, body: Some(body) };
         if !self.shared.queue(&self.queue, frame) {
             self.shared.pending.lock().remove(&call);
             return Err(CallError::Overloaded(self.node));
@@ -165,11 +157,8 @@ impl Drop for CancelOnDrop {
     fn drop(&mut self) {
         let unanswered = self.shared.pending.lock().remove(&self.call).is_some();
         if let Some(queue) = self.cancel.take().filter(|_| unanswered) {
-            let frame = Frame {
-                call: self.call,
-                group: 0,
-                body: Some(Body::Cancel(pb::Cancel {})),
-            };
+            let frame =
+                Frame { call: self.call, group: 0, body: Some(Body::Cancel(pb::Cancel {})) };
             // If the queue is full, the call ends by its own timeout.
             let _ = self.shared.queue(&queue, frame);
         }
@@ -189,11 +178,7 @@ mod tests {
         shared.connected.store(true, Ordering::Relaxed);
         let (queue, mut frames) = mpsc::channel(8192);
         let node = NodeId(2);
-        let link = Link {
-            node,
-            queue,
-            shared,
-        };
+        let link = Link { node, queue, shared };
         let call = |bytes: usize| {
             let body = Body::Command(pb::Command {
                 command: Bytes::from(vec![0; bytes]),

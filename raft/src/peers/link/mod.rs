@@ -106,11 +106,7 @@ impl Link {
         let (queue, frames) = mpsc::channel(QUEUE_FRAMES_MAX);
         let shared = Arc::new(Shared::new(address));
         tokio::spawn(keep_connected(env, ends, shared.clone(), frames));
-        Arc::new(Link {
-            node,
-            queue,
-            shared,
-        })
+        Arc::new(Link { node, queue, shared })
     }
 
     /// Whether a stream is open.
@@ -120,11 +116,7 @@ impl Link {
 
     /// Counts of calls without a reply.
     pub fn unanswered(&self) -> Unanswered {
-        let Counters {
-            unreachable,
-            timeout,
-            overloaded,
-        } = &self.shared.unanswered;
+        let Counters { unreachable, timeout, overloaded } = &self.shared.unanswered;
         Unanswered {
             unreachable: unreachable.load(Ordering::Relaxed),
             timeout: timeout.load(Ordering::Relaxed),

@@ -43,11 +43,7 @@ pub(super) async fn read_frames(
             // overtake this one.
             let mut work =
                 tokio::task::unconstrained(handle(inbound.as_ref(), GroupId(group), body));
-            let reply = move |body| Frame {
-                call,
-                group,
-                body: Some(body),
-            };
+            let reply = move |body| Frame { call, group, body: Some(body) };
             match futures::poll!(&mut work) {
                 Poll::Ready(body) => {
                     if replies.send(reply(body)).await.is_err() {

@@ -31,21 +31,16 @@ pub(super) fn incoming(
     service: Service,
 ) -> impl Stream<Item = io::Result<GrpcConnection>> {
     let acceptor = Acceptor::new(listener, CONNECTIONS_MAX);
-    let accepted = stream::unfold(acceptor, |acceptor| async move {
-        Some((acceptor.accept().await, acceptor))
-    });
+    let accepted =
+        stream::unfold(
+            acceptor,
+            |acceptor| async move { Some((acceptor.accept().await, acceptor)) },
+        );
     let sorted = accepted.map(move |accepted| service.clone().sort(accepted));
-    sorted
-        .buffer_unordered(CONNECTIONS_MAX + 1)
-        .filter_map(async |sorted| {
-            let rejected = |error: &io::Error| tracing::debug!(%error, "rejected a connection");
-            sorted
-                .inspect_err(rejected)
-                .ok()
-                .flatten()
-                .map(GrpcConnection)
-                .map(Ok)
-        })
+    sorted.buffer_unordered(CONNECTIONS_MAX + 1).filter_map(async |sorted| {
+        let rejected = |error: &io::Error| tracing::debug!(%error, "rejected a connection");
+        sorted.inspect_err(rejected).ok().flatten().map(GrpcConnection).map(Ok)
+    })
 }
 
 impl Service {

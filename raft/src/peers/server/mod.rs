@@ -93,11 +93,7 @@ pub async fn serve(
     more: tonic::service::Routes,
     stop: CancellationToken,
 ) -> Result<(), tonic::transport::Error> {
-    let service = Service {
-        peers,
-        inbound,
-        stop: stop.clone(),
-    };
+    let service = Service { peers, inbound, stop: stop.clone() };
     let incoming = incoming(listener, service.clone());
     let service = PeersServer::new(service)
         .max_decoding_message_size(MESSAGE_BYTES_MAX)
@@ -153,9 +149,7 @@ impl Service {
     fn check_recipient(&self, node: u64) -> Result<(), Status> {
         let me = self.peers.me();
         if node != me.0 {
-            return Err(Status::permission_denied(format!(
-                "this is node {me}, not node {node}"
-            )));
+            return Err(Status::permission_denied(format!("this is node {me}, not node {node}")));
         }
         Ok(())
     }

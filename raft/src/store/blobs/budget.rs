@@ -34,9 +34,7 @@ impl Budget {
             let used = used.saturating_add(bytes);
             (!self.reaches(used, KEEP_PERCENT)).then_some(used)
         };
-        self.used_bytes
-            .fetch_update(Ordering::Relaxed, Ordering::Relaxed, with_them)
-            .is_ok()
+        self.used_bytes.fetch_update(Ordering::Relaxed, Ordering::Relaxed, with_them).is_ok()
     }
 
     /// Whether even small amounts of payloads should go to files.
@@ -67,20 +65,13 @@ mod tests {
         let budget = Budget::default();
         assert!(budget.reserve(u64::MAX) && budget.release_from().is_none());
         budget.set(20, 1_000);
-        assert_eq!(
-            [100, 100, 20].map(|bytes| budget.reserve(bytes)),
-            [true, false, true]
-        );
+        assert_eq!([100, 100, 20].map(|bytes| budget.reserve(bytes)), [true, false, true]);
         let stage = |used| {
             budget.set(used, 1_000);
             (budget.is_tight(), budget.release_from())
         };
-        let expected = [
-            (false, None),
-            (true, None),
-            (true, Some(4 << 20)),
-            (true, Some(256 << 10)),
-        ];
+        let expected =
+            [(false, None), (true, None), (true, Some(4 << 20)), (true, Some(256 << 10))];
         assert_eq!([149, 150, 250, 400].map(stage), expected);
     }
 }

@@ -91,11 +91,7 @@ impl BlobStore {
             self.take_back(group)?;
             last.map_or(Ok(()), ActiveFile::truncate)?;
         }
-        Ok(Begun {
-            group,
-            index,
-            stored: written?,
-        })
+        Ok(Begun { group, index, stored: written? })
     }
 
     /// Finishes a write whose rows are durable.

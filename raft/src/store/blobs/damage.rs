@@ -72,9 +72,7 @@ impl DamageReports {
         let index = known.unwrap_or_else(|| {
             if states.len() >= REPORTS_MAX {
                 // Damage without a good copy must not keep other damage from being repaired.
-                let failed = states
-                    .iter()
-                    .position(|(_, s)| *s.borrow() == RepairState::Failed);
+                let failed = states.iter().position(|(_, s)| *s.borrow() == RepairState::Failed);
                 states.remove(failed.unwrap_or(REPORTS_MAX - 1));
             }
             states.push((location, watch::Sender::new(RepairState::New)));
@@ -82,14 +80,7 @@ impl DamageReports {
             states.len() - 1
         });
         let (kind, state) = (cause.kind(), states[index].1.subscribe());
-        io::Error::new(
-            kind,
-            Damage {
-                location,
-                cause,
-                state,
-            },
-        )
+        io::Error::new(kind, Damage { location, cause, state })
     }
 
     /// The locations in a state.

@@ -13,10 +13,7 @@ use crate::store::StoreError;
 impl BlobIndex {
     /// Writes a delta's payloads. Returns the rows to write, and the payloads' locations.
     pub(super) fn put_away(&mut self, delta: Delta) -> Result<(Delta, Placed), StoreError> {
-        let mut rows = Delta {
-            clear: delta.clear,
-            ..Delta::default()
-        };
+        let mut rows = Delta { clear: delta.clear, ..Delta::default() };
         if delta.clear {
             self.chunks = Chunks::default();
             self.end = 0;
@@ -33,10 +30,7 @@ impl BlobIndex {
                     let after = message_in(&key).map_or(0, |sequence| sequence + 1);
                     self.end = self.end.max(after);
                     self.has_points |= key.first() == Some(&tables::POINT_BLOCKS);
-                    rows.puts.push(Row {
-                        key,
-                        value: encoded,
-                    });
+                    rows.puts.push(Row { key, value: encoded });
                 }
             }
         }

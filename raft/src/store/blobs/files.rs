@@ -61,10 +61,7 @@ pub(super) fn create(
 
 /// The group and the number of a file, to which its encrypted blocks are bound.
 pub(super) fn id(directory: &Path, file: u64) -> [u64; 2] {
-    [
-        number(directory).expect("a group's directory is named after it"),
-        file,
-    ]
+    [number(directory).expect("a group's directory is named after it"), file]
 }
 
 pub(super) fn head() -> [u8; START as usize] {
@@ -145,9 +142,7 @@ pub(super) fn remove(
 /// Removes all files of a directory.
 pub(super) fn remove_all(files: &OpenFiles, directory: &Path) -> Result<(), StoreError> {
     let numbers = numbers(&*files.disk, directory)?;
-    numbers
-        .into_iter()
-        .try_for_each(|number| remove(files, directory, number, InUse::Remove))
+    numbers.into_iter().try_for_each(|number| remove(files, directory, number, InUse::Remove))
 }
 
 /// Removes the files of all other groups.

@@ -105,19 +105,11 @@ impl BlobIndex {
             self.open.insert(number, file);
         }
         let chunks = self.load_chunks(summaries, histories)?;
-        let newest = chunks
-            .last()
-            .and_then(|chunk| Some(chunk.first + chunk.live.iter().last()? + 1));
+        let newest =
+            chunks.last().and_then(|chunk| Some(chunk.first + chunk.live.iter().last()? + 1));
         self.end = self.end.max(newest.unwrap_or(0));
         let header = checkpoint.header;
-        Ok((
-            self,
-            Loaded {
-                header,
-                rows,
-                chunks,
-            },
-        ))
+        Ok((self, Loaded { header, rows, chunks }))
     }
 
     /// The chunks for a machine. Both maps are by a chunk's first sequence.
@@ -197,10 +189,9 @@ fn wrong(error: LoadError) -> StoreError {
 pub(super) fn read_list(file: &dyn DiskFile, entry: &Entry) -> Result<Bytes, StoreError> {
     let list = entry.read_list_at(file, entry.list_at);
     let list = list.or_else(|error| entry.read_list_at(file, entry.copy_at.ok_or(error)?));
-    list.map(Bytes::from)
-        .map_err(|error| match files::unreadable(error) {
-            // A bad sector concerns one group. The error may pass, so nothing is set aside.
-            StoreError::Reading(reason) => StoreError::Unrepaired(reason),
-            error => error,
-        })
+    list.map(Bytes::from).map_err(|error| match files::unreadable(error) {
+        // A bad sector concerns one group. The error may pass, so nothing is set aside.
+        StoreError::Reading(reason) => StoreError::Unrepaired(reason),
+        error => error,
+    })
 }

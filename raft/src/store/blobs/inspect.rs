@@ -52,10 +52,7 @@ impl BlobStore {
         let present = BTreeSet::from_iter(files::numbers(&*self.files.disk, &directory)?);
         let lost = self.chunks(group, |file| !present.contains(&file)).into_iter();
         let lost = lost.filter_map(|(first, entry)| Some(first + entry.live.iter().last()?));
-        Ok(FileList {
-            lost: lost.collect(),
-            present,
-        })
+        Ok(FileList { lost: lost.collect(), present })
     }
 
     /// The chunks of a group's checkpoint that are in some of its files.
@@ -81,10 +78,8 @@ impl BlobStore {
         location: Location,
     ) -> Result<Option<FileContents>, StoreError> {
         let contents = self.contents(location.group, location.file)?;
-        Ok(contents.map(|contents| FileContents {
-            file: self.muted(contents.file, location),
-            ..contents
-        }))
+        Ok(contents
+            .map(|contents| FileContents { file: self.muted(contents.file, location), ..contents }))
     }
 
     /// The contents of a file, if the group's checkpoint uses it. The group need not be loaded.
@@ -121,9 +116,7 @@ impl FileContents {
     pub(crate) fn check_metadata(&self, chunk: usize) -> io::Result<()> {
         let (_, entry) = &self.chunks[chunk];
         let head = files::read_head(&*self.file).map(drop);
-        let lists = entry
-            .lists()
-            .map(|at| entry.read_list_at(&*self.file, at).map(drop));
+        let lists = entry.lists().map(|at| entry.read_list_at(&*self.file, at).map(drop));
         lists.fold(head, Result::and)
     }
 
@@ -165,8 +158,7 @@ impl FileContents {
             };
         }
         // A record is usually in the first list behind it.
-        self.chunks
-            .sort_by_key(|(_, entry)| entry.list_at.wrapping_sub(at));
+        self.chunks.sort_by_key(|(_, entry)| entry.list_at.wrapping_sub(at));
         let mut unlisted = None;
         for (index, chunk) in self.chunks.iter().enumerate() {
             let Some(payloads) = self.payloads(index) else {

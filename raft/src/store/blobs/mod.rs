@@ -65,12 +65,7 @@ pub struct BlobOptions {
 
 impl Default for BlobOptions {
     fn default() -> BlobOptions {
-        BlobOptions {
-            bytes_min: 4 << 20,
-            chunk_span: 1_024,
-            file_bytes: 64 << 20,
-            front: 16_384,
-        }
+        BlobOptions { bytes_min: 4 << 20, chunk_span: 1_024, file_bytes: 64 << 20, front: 16_384 }
     }
 }
 
@@ -157,11 +152,7 @@ impl BlobStore {
     /// The values of one table's rows. See [`Store::peek`].
     pub(super) fn peek(&self, group: GroupId, table: u8) -> Option<Vec<Bytes>> {
         let rows = self.rows.peek(group)?.rows.into_iter();
-        Some(
-            rows.filter(|(key, _)| key.first() == Some(&table))
-                .map(|(_, value)| value)
-                .collect(),
-        )
+        Some(rows.filter(|(key, _)| key.first() == Some(&table)).map(|(_, value)| value).collect())
     }
 
     /// Confirms the loaded checkpoint, and removes the files of earlier ones. Files of a damaged

@@ -200,10 +200,7 @@ impl DiskFile for Handle {
 impl Drop for Handle {
     fn drop(&mut self) {
         let mut handles = self.files.handles.lock();
-        if handles
-            .get(&self.path)
-            .is_some_and(|known| known.ptr_eq(&self.this))
-        {
+        if handles.get(&self.path).is_some_and(|known| known.ptr_eq(&self.this)) {
             handles.remove(&self.path);
         }
     }

@@ -42,14 +42,7 @@ pub(super) fn wrap(
     number: u64,
 ) -> Arc<dyn DiskFile> {
     let (files, cipher, directory) = (files.clone(), cipher.clone(), directory.to_owned());
-    Arc::new(PatchedFile {
-        file,
-        files,
-        cipher,
-        directory,
-        number,
-        reports_damage: true,
-    })
+    Arc::new(PatchedFile { file, files, cipher, directory, number, reports_damage: true })
 }
 
 impl BlobStore {
@@ -68,10 +61,8 @@ impl BlobStore {
 
     /// Writes a patch durably. Returns false if the replica has too many.
     pub(crate) fn patch(&self, location: Location, bytes: &[u8]) -> Result<bool, StoreError> {
-        let (disk, directory) = (
-            &*self.files.disk,
-            files::directory(&self.directory, location.group),
-        );
+        let (disk, directory) =
+            (&*self.files.disk, files::directory(&self.directory, location.group));
         let patches = directory.join(DIRECTORY);
         if files::list(disk, &patches)?.len() >= PATCHES_MAX {
             return Ok(false);
@@ -101,9 +92,7 @@ pub(super) fn remove(disk: &dyn Disk, directory: &Path, file: u64) -> Result<(),
         return Ok(());
     }
     let removed = paths.iter().try_for_each(|path| disk.remove_file(path));
-    removed
-        .and_then(|()| disk.sync_dir(&patches))
-        .map_err(files::failed)
+    removed.and_then(|()| disk.sync_dir(&patches)).map_err(files::failed)
 }
 
 fn path(directory: &Path, Location { file, at, .. }: Location) -> PathBuf {
@@ -117,11 +106,7 @@ fn id(Location { group, file, at }: Location) -> [u64; 2] {
 
 impl PatchedFile {
     fn read_patch(&self, location: Location) -> Option<Vec<u8>> {
-        let patch = self
-            .files
-            .disk
-            .open(&path(&self.directory, location), false)
-            .ok()?;
+        let patch = self.files.disk.open(&path(&self.directory, location), false).ok()?;
         let patch = self.cipher.payload_file(patch, id(location));
         let mut length = [0; 4];
         patch.read_exact_at(&mut length, 0).ok()?;
@@ -140,11 +125,7 @@ impl DiskFile for PatchedFile {
         error: io::Error,
     ) -> io::Result<Vec<u8>> {
         let [group, file] = files::id(&self.directory, self.number);
-        let location = Location {
-            group: GroupId(group),
-            file,
-            at,
-        };
+        let location = Location { group: GroupId(group), file, at };
         let patch = self.read_patch(location).filter(|bytes| is_valid(bytes));
         patch.ok_or_else(|| match self.reports_damage {
             true => self.files.damage.report(location, error),

@@ -67,9 +67,7 @@ impl BlobStore {
     /// Any error of the store.
     pub fn restage(&self, group: GroupId) -> Result<(), StoreError> {
         self.change_staged(group, |staged| {
-            let Staged {
-                index, unconfirmed, ..
-            } = staged;
+            let Staged { index, unconfirmed, .. } = staged;
             unconfirmed.clear();
             index.end = 0;
             for (first, entry) in index.chunks.iter_mut() {
@@ -110,11 +108,7 @@ impl BlobStore {
 
 impl Staged {
     pub(super) fn new(index: BlobIndex) -> Staged {
-        Staged {
-            first_own_file: index.next_file,
-            index,
-            unconfirmed: BTreeMap::new(),
-        }
+        Staged { first_own_file: index.next_file, index, unconfirmed: BTreeMap::new() }
     }
 
     /// Notes that the sender has the row with this key.
@@ -135,11 +129,7 @@ impl Staged {
             }
         }
         let (deletes, puts) = self.index.chunks.take_changes(self.index.has_points);
-        Delta {
-            clear: false,
-            puts,
-            deletes,
-        }
+        Delta { clear: false, puts, deletes }
     }
 }
 

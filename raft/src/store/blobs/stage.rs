@@ -65,10 +65,7 @@ impl BlobStore {
     ) -> Result<Machine, StoreError> {
         self.change_staged(group, |staged| Ok(staged.finish()))?;
         let rows = self.rows.staged(group)?;
-        let checkpoint = Checkpoint {
-            header: header.clone(),
-            rows,
-        };
+        let checkpoint = Checkpoint { header: header.clone(), rows };
         let (mut index, loaded) = self.new_index(group)?.load(checkpoint)?;
         let machine = machine(kind, loaded)?;
         self.rows.commit(group, header)?;
@@ -169,8 +166,5 @@ fn as_message(row: Row) -> Result<Row, StoreError> {
     }
     let message = MessageRow::from_encoded(value.clone());
     let message = message.map_err(|error| StoreError::Unreadable(error.to_string()))?;
-    Ok(Row {
-        key: row.key,
-        value: RowValue::Message(message),
-    })
+    Ok(Row { key: row.key, value: RowValue::Message(message) })
 }

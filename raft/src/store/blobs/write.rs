@@ -37,9 +37,7 @@ impl BlobIndex {
         rows: &mut Delta,
     ) -> Result<Placed, StoreError> {
         let mut placed = Placed::new();
-        let traced = messages
-            .iter()
-            .filter(|(_, message)| !message.origins().is_empty());
+        let traced = messages.iter().filter(|(_, message)| !message.origins().is_empty());
         let traced: Vec<_> = traced.cloned().collect();
         let claimed = self.claim(&traced)?;
         let mut messages = messages.into_iter().peekable();
@@ -87,11 +85,7 @@ impl BlobIndex {
         }
         let (records, list, placed) = chunk.finish();
         last.append(&records)?;
-        let entry = Entry {
-            live,
-            with_row,
-            ..last.append_list(&list, messages.len() as u64)?
-        };
+        let entry = Entry { live, with_row, ..last.append_list(&list, messages.len() as u64)? };
         self.chunks.insert(first, entry);
         self.last = Some(last);
         Ok(placed)
@@ -124,11 +118,7 @@ impl BlobIndex {
         }
         let last = self.last.as_ref().map(|last| last.number);
         let files = self.chunks.files();
-        let share = if self.has_points {
-            SPARSE_SHARE_OF_POINTS
-        } else {
-            SPARSE_SHARE
-        };
+        let share = if self.has_points { SPARSE_SHARE_OF_POINTS } else { SPARSE_SHARE };
         let sparse = |file: u64| {
             let (payloads, live) = files[&file];
             Some(file) != last && live > 0 && live * share < payloads && live <= MOVED_MAX
@@ -154,9 +144,7 @@ impl BlobIndex {
             };
             let messages: Result<Vec<_>, _> = chunk.rows().collect();
             let messages = messages.map_err(|error| StoreError::Unreadable(error.to_string()))?;
-            let stored = messages
-                .iter()
-                .filter_map(|(_, message)| message.stored().cloned());
+            let stored = messages.iter().filter_map(|(_, message)| message.stored().cloned());
             if Stored::check(&stored.collect::<Vec<_>>()).is_err() {
                 continue;
             }
@@ -170,11 +158,7 @@ impl BlobIndex {
 
     /// The file that the next chunk goes to. A new one is started at `file_bytes`.
     pub(super) fn take_last(&mut self, file_bytes: u64) -> Result<ActiveFile, StoreError> {
-        if self
-            .last
-            .as_ref()
-            .is_some_and(|last| last.end + last.claimed_bytes >= file_bytes)
-        {
+        if self.last.as_ref().is_some_and(|last| last.end + last.claimed_bytes >= file_bytes) {
             self.sync()?;
             self.last = None;
         }

@@ -90,8 +90,7 @@ impl Jobs {
         });
         let passed = self.passed.load(Ordering::Relaxed);
         let at = urgent.filter(|_| passed < LOADS_MAX).unwrap_or(0);
-        self.passed
-            .store(if at > 0 { passed + 1 } else { 0 }, Ordering::Relaxed);
+        self.passed.store(if at > 0 { passed + 1 } else { 0 }, Ordering::Relaxed);
         jobs.remove(at)
     }
 

@@ -152,8 +152,7 @@ impl Checkpointer {
 
     /// See [`BlobStore::put_aside`].
     pub async fn put_aside(&self, group: GroupId, reason: String) -> Result<(), StoreError> {
-        self.ask(group, |answer| Task::DamagedCheckpoint(reason, answer))
-            .await
+        self.ask(group, |answer| Task::DamagedCheckpoint(reason, answer)).await
     }
 
     /// The damaged checkpoints that are still kept.
@@ -209,12 +208,7 @@ struct Caller {
 
 impl Worker {
     fn new(jobs: Arc<Jobs>, store: Arc<BlobStore>, counters: Arc<Counters>) -> Worker {
-        Worker {
-            jobs,
-            store,
-            counters,
-            round: Vec::new(),
-        }
+        Worker { jobs, store, counters, round: Vec::new() }
     }
 
     /// Works until no job waits.
@@ -241,11 +235,7 @@ impl Worker {
             Task::Load(kind, answer) => reply(answer, || store.load_machine(group, kind)),
             Task::Peek(table, answer) => reply(answer, || Ok(store.peek(group, table))),
             Task::Write(header, delta, answer) => {
-                let caller = Caller {
-                    answer,
-                    since,
-                    _slot: slot,
-                };
+                let caller = Caller { answer, since, _slot: slot };
                 self.begin_write(group, header, delta, caller);
             }
             Task::Stage(part, answer) => reply(answer, || store.stage(group, part)),

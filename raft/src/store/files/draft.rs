@@ -165,11 +165,6 @@ impl Closed {
         let path = files::rows(&place.directory, draft.group, generation);
         let renamed = place.disk.rename(&draft.path, &path);
         renamed.map_err(|error| place.failed("cannot be renamed", &path, &error))?;
-        Ok(Open {
-            tail: found.tail,
-            index: found.index,
-            commit: found.commit,
-            is_torn: false,
-        })
+        Ok(Open { tail: found.tail, index: found.index, commit: found.commit, is_torn: false })
     }
 }

@@ -113,10 +113,7 @@ pub(super) fn read_head(head: &[u8; HEAD_BYTES]) -> Result<FileId, FormatError> 
             "file format {found}, and this build reads {VERSION_MIN} to {VERSION}"
         )));
     }
-    Ok(FileId {
-        group: GroupId(u64_at(head, 12)),
-        id: u64_at(head, 20),
-    })
+    Ok(FileId { group: GroupId(u64_at(head, 12)), id: u64_at(head, 20) })
 }
 
 /// Appends a record that will stand at `position` of a file.
@@ -182,9 +179,7 @@ pub(super) fn read<'a>(
     file: FileId,
     position: u64,
 ) -> Result<Record<'a>, FormatError> {
-    let head = bytes
-        .first_chunk::<RECORD_HEAD_BYTES>()
-        .ok_or(FormatError::Damaged)?;
+    let head = bytes.first_chunk::<RECORD_HEAD_BYTES>().ok_or(FormatError::Damaged)?;
     if u32_at(head, 0) != checksum(file, position, &bytes[4..]) {
         return Err(FormatError::Damaged);
     }
@@ -226,10 +221,7 @@ fn clear_bytes(kind: u8) -> usize {
 }
 
 fn context(file: FileId, position: u64, kind: u8) -> Context {
-    Context(
-        Purpose::Checkpoint,
-        [file.group.0, file.id, position, kind.into()],
-    )
+    Context(Purpose::Checkpoint, [file.group.0, file.id, position, kind.into()])
 }
 
 fn checksum(file: FileId, position: u64, rest: &[u8]) -> u32 {

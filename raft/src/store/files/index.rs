@@ -28,10 +28,7 @@ impl Slot {
     /// A row whose record is at `position`.
     pub(super) fn of(key: &[u8], value: &[u8], position: u64) -> Slot {
         let length = ((PUT_HEAD_BYTES + key.len() + value.len()) as u64).div_ceil(LENGTH_UNIT);
-        Slot {
-            hash: row_hash(key, value),
-            at: length << POSITION_BITS | position,
-        }
+        Slot { hash: row_hash(key, value), at: length << POSITION_BITS | position }
     }
 
     fn position(self) -> u64 {

@@ -48,11 +48,7 @@ impl<'a> Records<'a> {
         read.map_err(|error| ReadError::reading(&error, path))?;
         let id = format::read_head(&head).map_err(|error| ReadError::of(error, path, 0))?;
         if id.group != group {
-            return Err(ReadError::Damaged(format!(
-                "{} belongs to {}",
-                path.display(),
-                id.group
-            )));
+            return Err(ReadError::Damaged(format!("{} belongs to {}", path.display(), id.group)));
         }
         Ok(Records {
             path,

@@ -28,22 +28,12 @@ pub(super) struct Tail {
 impl Tail {
     /// Begins a file that is empty.
     pub(super) fn begin(file: Arc<dyn DiskFile>, cipher: Cipher, id: FileId) -> Tail {
-        Tail {
-            buffer: format::head(id).to_vec(),
-            ..Tail::at(file, cipher, id, 0)
-        }
+        Tail { buffer: format::head(id).to_vec(), ..Tail::at(file, cipher, id, 0) }
     }
 
     /// The end of a file that was read.
     pub(super) fn at(file: Arc<dyn DiskFile>, cipher: Cipher, id: FileId, end: u64) -> Tail {
-        Tail {
-            file,
-            cipher,
-            id,
-            written: end,
-            unsynced: 0,
-            buffer: Vec::new(),
-        }
+        Tail { file, cipher, id, written: end, unsynced: 0, buffer: Vec::new() }
     }
 
     pub(super) fn file(&self) -> &Arc<dyn DiskFile> {

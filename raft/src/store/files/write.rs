@@ -304,10 +304,7 @@ impl Place {
         let found = source.read(rows)?;
         if found.commit.generation != generation {
             let said = found.commit.generation;
-            return Err(ReadError::Damaged(format!(
-                "{} is generation {said}",
-                path.display()
-            )));
+            return Err(ReadError::Damaged(format!("{} is generation {said}", path.display())));
         }
         if found.is_torn {
             tracing::info!(%group, generation, "ignoring an incomplete write to a checkpoint");

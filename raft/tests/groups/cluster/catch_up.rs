@@ -30,10 +30,7 @@ struct Behind {
 
 fn small() -> GroupsOptions {
     GroupsOptions {
-        blobs: BlobOptions {
-            bytes_min: 1,
-            ..BlobOptions::default()
-        },
+        blobs: BlobOptions { bytes_min: 1, ..BlobOptions::default() },
         snapshots: SnapshotOptions {
             bytes_per_second: 200_000,
             chunk_bytes: 8 << 10,
@@ -45,10 +42,7 @@ fn small() -> GroupsOptions {
 
 /// Sends messages, and receives a few old ones, which changes their histories.
 async fn work(leader: &Group, nodes: &[&Node], bytes: u64) {
-    let receive = Receive {
-        max: 5,
-        ..Receive::default()
-    };
+    let receive = Receive { max: 5, ..Receive::default() };
     for count in 0..bytes / MESSAGE_BYTES {
         send(leader, MESSAGE_BYTES as usize).await;
         if count == 20 {
@@ -87,11 +81,7 @@ impl Behind {
         way.cut();
         until("no connection", || three.peers.is_connected(NODES[1])).await;
         let third = open(&three).await.unwrap();
-        Behind {
-            nodes: [one, two, three],
-            groups: [leader, second, third],
-            _dirs: dirs,
-        }
+        Behind { nodes: [one, two, three], groups: [leader, second, third], _dirs: dirs }
     }
 
     fn sent(&self, at: usize) -> u64 {
@@ -100,10 +90,7 @@ impl Behind {
 
     async fn catches_up(&self) {
         let [first, _, third] = &self.groups;
-        until("it stays behind", || {
-            third.progress().applied == first.progress().applied
-        })
-        .await;
+        until("it stays behind", || third.progress().applied == first.progress().applied).await;
         let digest = |group: &Group| group.replica().read(Machine::digest);
         assert_eq!(digest(third), digest(first));
         let sent = self.sent(0) + self.sent(1);
@@ -117,17 +104,10 @@ async fn it_waits_for_room_for_what_it_lacks_and_gets_that_from_a_follower() {
     let third = &behind.nodes[2].groups;
     until("it does not wait", || third.snapshot_bytes_without_room() > 0).await;
     assert!(third.snapshot_bytes_without_room().abs_diff(MISSED_BYTES) < MISSED_BYTES / 10);
-    until("the leader is not told", || {
-        behind.groups[0].is_too_large_for_a_follower()
-    })
-    .await;
+    until("the leader is not told", || behind.groups[0].is_too_large_for_a_follower()).await;
     third.shortages().set_snapshot_room(MISSED_BYTES * 12 / 10);
     behind.catches_up().await;
-    assert!(
-        behind.sent(0) < MISSED_BYTES / 5,
-        "the leader sent {}",
-        behind.sent(0)
-    );
+    assert!(behind.sent(0) < MISSED_BYTES / 5, "the leader sent {}", behind.sent(0));
     assert_eq!(third.snapshot_bytes_without_room(), 0);
 }
 

@@ -133,15 +133,9 @@ const STATE_BYTES: u64 = 4 << 20;
 
 fn slow() -> GroupsOptions {
     GroupsOptions {
-        snapshots: SnapshotOptions {
-            bytes_per_second: SLOW,
-            ..SnapshotOptions::default()
-        },
+        snapshots: SnapshotOptions { bytes_per_second: SLOW, ..SnapshotOptions::default() },
         // A log with twice its budget drops what follows the state. Then a second state is sent.
-        wal: WalOptions {
-            live_segments_budget: 256,
-            ..options().wal
-        },
+        wal: WalOptions { live_segments_budget: 256, ..options().wal },
         ..options()
     }
 }
@@ -162,14 +156,8 @@ async fn purge_past(leader: &Group, missed: u64, one: &Node, two: &Node) -> u64 
 #[tokio::test(start_paused = true)]
 async fn a_state_is_sent_slowly_and_goes_on_where_it_broke_off_while_the_group_works() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
-    let [one, two, three] = [0, 1, 2].map(|at| {
-        start_with(
-            NODES[at],
-            dirs[at].path(),
-            Arc::new(MemoryStore::default()),
-            slow(),
-        )
-    });
+    let [one, two, three] = [0, 1, 2]
+        .map(|at| start_with(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()), slow()));
     let (one, two, three) = tokio::join!(one, two, three);
     introduce(&[&one, &two, &three]);
     let old_way = Proxy::to(&three.address).await;

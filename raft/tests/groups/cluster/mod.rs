@@ -28,11 +28,8 @@ pub(crate) const GROUP: GroupId = GroupId(5);
 pub(crate) const NODES: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
 
 /// The first leader stays leader while its followers restart.
-const PATIENT: Timing = Timing {
-    heartbeat_ms: 100,
-    election_min_ms: 2_000,
-    election_max_ms: 4_000,
-};
+const PATIENT: Timing =
+    Timing { heartbeat_ms: 100, election_min_ms: 2_000, election_max_ms: 4_000 };
 
 pub(crate) struct Node {
     pub(crate) groups: Arc<Groups>,
@@ -106,21 +103,13 @@ pub(crate) async fn start_in(
     let address = listener.local_address().unwrap();
     let peers = Peers::new(env.clone(), id);
     peers.set_cluster("test");
-    let options = GroupsOptions {
-        timing: PATIENT,
-        ..options
-    };
+    let options = GroupsOptions { timing: PATIENT, ..options };
     let groups = Groups::start(env, dir, || Ok(store), peers.clone(), options).unwrap();
     let stop = CancellationToken::new();
     let inbound = Arc::new(Replicas(groups.clone()));
     let routes = tonic::service::Routes::default();
     tokio::spawn(serve(peers.clone(), inbound, listener, routes, stop.clone()));
-    Node {
-        groups,
-        peers,
-        address,
-        _serving: stop.drop_guard(),
-    }
+    Node { groups, peers, address, _serving: stop.drop_guard() }
 }
 
 pub(crate) fn introduce(nodes: &[&Node]) {
@@ -133,33 +122,18 @@ pub(crate) fn introduce(nodes: &[&Node]) {
 
 /// Opens the group. The first node leads it, if it is new and the others can be reached.
 pub(crate) async fn open(node: &Node) -> Result<Arc<Group>, OpenError> {
-    let initial = InitialMembers {
-        members: BTreeSet::from(NODES),
-        first: node.peers.me() == NODES[0],
-    };
+    let initial =
+        InitialMembers { members: BTreeSet::from(NODES), first: node.peers.me() == NODES[0] };
     if initial.first {
         let connected = async {
-            while !node
-                .peers
-                .known()
-                .into_iter()
-                .all(|other| node.peers.is_connected(other))
-            {
+            while !node.peers.known().into_iter().all(|other| node.peers.is_connected(other)) {
                 tokio::time::sleep(Duration::from_millis(1)).await;
             }
         };
         // Some may be closed for good.
         let _ = tokio::time::timeout(Duration::from_millis(500), connected).await;
     }
-    node.groups
-        .open(
-            GROUP,
-            MachineKind::Queue,
-            &NODES,
-            None,
-            Origin::Bootstrap(initial),
-        )
-        .await
+    node.groups.open(GROUP, MachineKind::Queue, &NODES, None, Origin::Bootstrap(initial)).await
 }
 
 /// Opens the group on three nodes, and returns when the first one leads it.

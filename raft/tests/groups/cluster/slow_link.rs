@@ -30,21 +30,13 @@ async fn a_large_entry_is_sent_once_over_a_slow_link() {
     let [leader, _second, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     // While a leader searches for the end of a follower's log, each probe carries entries.
-    until("a follower lags", || {
-        leader.lags().iter().all(|(_, lag)| *lag == Some(0))
-    })
-    .await;
+    until("a follower lags", || leader.lags().iter().all(|(_, lag)| *lag == Some(0))).await;
     send(&leader, ENTRY_BYTES).await;
     caught_up(&third, &leader, 1).await;
     // A second copy would be on its way before this.
     send(&leader, 10).await;
     caught_up(&third, &leader, 2).await;
-    assert_eq!(
-        way.went() / ENTRY_BYTES as u64,
-        1,
-        "{} bytes were sent",
-        way.went()
-    );
+    assert_eq!(way.went() / ENTRY_BYTES as u64, 1, "{} bytes were sent", way.went());
 }
 
 #[tokio::test(start_paused = true)]
@@ -61,10 +53,7 @@ async fn heartbeats_of_a_group_do_not_wait_behind_the_entries_of_another() {
     three.peers.set_address(NODES[0], &one.address);
     let [leader, _second, _third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
-    until("a follower lags", || {
-        leader.lags().iter().all(|(_, lag)| *lag == Some(0))
-    })
-    .await;
+    until("a follower lags", || leader.lags().iter().all(|(_, lag)| *lag == Some(0))).await;
     send(&leader, ENTRY_BYTES).await;
     until("no entry is sent", || way.went() > 64 << 10).await;
 
@@ -75,9 +64,7 @@ async fn heartbeats_of_a_group_do_not_wait_behind_the_entries_of_another() {
             members: BTreeSet::from(members),
             first: node.peers.me() == NODES[0],
         });
-        let opened = node
-            .groups
-            .open(GroupId(6), MachineKind::Queue, &members, None, origin);
+        let opened = node.groups.open(GroupId(6), MachineKind::Queue, &members, None, origin);
         opened.await.unwrap()
     };
     let _follower = open(&three).await;

@@ -10,9 +10,7 @@ use crate::blobs::Checkpoints;
 use crate::queue_history::History;
 
 pub(super) fn told(reply: &Reply) -> Told {
-    let answer = reply
-        .message::<QueueReply>()
-        .and_then(|reply| reply.answer.as_ref());
+    let answer = reply.message::<QueueReply>().and_then(|reply| reply.answer.as_ref());
     let answer = answer.unwrap_or_else(|| panic!("{reply:?}"));
     match answer {
         QueueAnswer::Sent(sent) => Told::Sent(sent.entries.iter().map(|e| e.sequence).collect()),
@@ -20,19 +18,12 @@ pub(super) fn told(reply: &Reply) -> Told {
         QueueAnswer::Claimed(_) => unreachable!("there is only one partition here"),
         QueueAnswer::Received(received) => {
             let messages = received.messages.iter();
-            let told = messages.map(|m| {
-                (
-                    m.receipt.map_or(0, |r| r.sequence),
-                    m.receive_count,
-                    m.body.clone(),
-                )
-            });
+            let told = messages
+                .map(|m| (m.receipt.map_or(0, |r| r.sequence), m.receive_count, m.body.clone()));
             Told::Received(told.collect())
         }
         QueueAnswer::Outcomes(Outcomes { outcomes }) => {
-            let outcomes = outcomes
-                .iter()
-                .map(|o| Outcome::try_from(*o).expect("an outcome"));
+            let outcomes = outcomes.iter().map(|o| Outcome::try_from(*o).expect("an outcome"));
             Told::Outcomes(outcomes.collect())
         }
         QueueAnswer::Rejected(why) => Told::Rejected(Outcome::try_from(*why).expect("an outcome")),
@@ -62,26 +53,17 @@ fn compare_views(seed: u64, machine: &Machine, model: &Model, now: u64) {
     }
     let counts = queue.counts(at);
     let hidden = |received| {
-        let hidden = then
-            .items
-            .iter()
-            .filter(|i| i.from > then.now && i.received == received);
+        let hidden = then.items.iter().filter(|i| i.from > then.now && i.received == received);
         hidden.count() as u64
     };
     let all = then.items.len() as u64;
-    assert_eq!(
-        (counts.in_flight, counts.delayed),
-        (hidden(true), hidden(false)),
-        "seed {seed}"
-    );
+    assert_eq!((counts.in_flight, counts.delayed), (hidden(true), hidden(false)), "seed {seed}");
     assert_eq!(counts.visible, all - hidden(true) - hidden(false), "seed {seed}");
     assert_eq!(stats.counts, counts, "seed {seed}");
     let oldest = then.items.iter().map(|item| Millis(item.sent)).min();
     assert_eq!(stats.oldest_sent, oldest, "seed {seed}");
     // Until the next change, nothing becomes receivable.
-    let before = queue
-        .next_change(at)
-        .map_or(then.now + 700_000, |next| next.0 - 1);
+    let before = queue.next_change(at).map_or(then.now + 700_000, |next| next.0 - 1);
     then.advance(before);
     then.work_off(usize::MAX);
     let then = then.without_stale();
@@ -90,10 +72,7 @@ fn compare_views(seed: u64, machine: &Machine, model: &Model, now: u64) {
     }
     let more = queue.visible_count(Millis(before));
     assert_eq!(more, then.receivable(), "seed {seed}");
-    assert!(
-        more <= queue.visible_count(at),
-        "seed {seed}: something changed earlier than said"
-    );
+    assert!(more <= queue.visible_count(at), "seed {seed}: something changed earlier than said");
 }
 
 /// How often a batch left something to the next one.

@@ -83,10 +83,7 @@ struct Model {
 
 impl Model {
     fn new() -> Model {
-        let settings = Configure {
-            retention_ms: 345_600_000,
-            ..Configure::default()
-        };
+        let settings = Configure { retention_ms: 345_600_000, ..Configure::default() };
         let (seen, calls) = (BTreeMap::new(), BTreeMap::new());
         Model {
             now: 0,
@@ -154,11 +151,6 @@ fn a_queue_with_bursts_does_what_the_model_does() {
         let history = History::new(seed).with_bursts();
         compare(seed, history, machine, model, 40, &mut left);
     }
-    let Left {
-        too_old,
-        overdue,
-        delays,
-        thawed,
-    } = left;
+    let Left { too_old, overdue, delays, thawed } = left;
     assert!(too_old > 5 && overdue > 5 && delays > 2 && thawed > 5, "{left:?}");
 }

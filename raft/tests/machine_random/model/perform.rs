@@ -26,15 +26,11 @@ impl Model {
         }
         let told = self.perform(op);
         // A repeated delete is simply made again.
-        let again = matches!(
-            op,
-            QueueOp::Delete(_) | QueueOp::Configure(_) | QueueOp::SetLevel(_)
-        );
+        let again = matches!(op, QueueOp::Delete(_) | QueueOp::Configure(_) | QueueOp::SetLevel(_));
         let nothing = matches!(&told, Told::Received(none) if none.is_empty());
         let rejected = matches!(&told, Told::Rejected(outcome) if *outcome != Outcome::Fenced);
         if !command.invocation.is_empty() && !again && !nothing && !rejected {
-            self.calls
-                .insert(command.invocation.clone(), (self.now, told.clone()));
+            self.calls.insert(command.invocation.clone(), (self.now, told.clone()));
         }
         told
     }
@@ -65,13 +61,9 @@ impl Model {
             }
             QueueOp::Expire(_) => Told::Outcomes(Vec::new()),
             QueueOp::Fence(_) => Told::Rejected(Outcome::Fenced),
-            QueueOp::Delete(delete) => Told::Outcomes(
-                delete
-                    .receipts
-                    .iter()
-                    .map(|receipt| self.delete(receipt))
-                    .collect(),
-            ),
+            QueueOp::Delete(delete) => {
+                Told::Outcomes(delete.receipts.iter().map(|receipt| self.delete(receipt)).collect())
+            }
             QueueOp::ChangeVisibility(change) => {
                 Told::Outcomes(change.entries.iter().map(|entry| self.change(entry)).collect())
             }
@@ -167,10 +159,7 @@ impl Model {
         if self.item(receipt.sequence).is_none() {
             return Outcome::NoSuchMessage;
         }
-        let Some(item) = self
-            .items
-            .iter_mut()
-            .find(|item| item.sequence == receipt.sequence)
+        let Some(item) = self.items.iter_mut().find(|item| item.sequence == receipt.sequence)
         else {
             return Outcome::NoSuchMessage;
         };

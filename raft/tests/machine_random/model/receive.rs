@@ -97,17 +97,13 @@ impl Model {
             item.is_some_and(|item| item.count == *count && !item.changed)
         };
         // Still hidden, or what a receive would find, although not necessarily before other groups.
-        let held = first
-            .iter()
-            .all(|(sequence, count)| self.holds(*sequence, *count));
+        let held = first.iter().all(|(sequence, count)| self.holds(*sequence, *count));
         let in_place = |(sequence, _): &(u64, u32)| next.contains(sequence);
         let leads = |(sequence, _): &(u64, u32)| {
             let item = self.items.iter().find(|item| item.sequence == *sequence);
             let group = item.map(|item| item.group.clone()).unwrap_or_default();
-            let mut before = self
-                .items
-                .iter()
-                .filter(|i| i.group == group && i.sequence < *sequence);
+            let mut before =
+                self.items.iter().filter(|i| i.group == group && i.sequence < *sequence);
             before.all(|other| {
                 self.is_stale(other)
                     || first.iter().any(|(sequence, _)| *sequence == other.sequence)
@@ -166,11 +162,7 @@ impl Model {
             return self.items.iter().filter(|item| item.from <= self.now).count() as u64;
         }
         let mut trial = self.clone();
-        let one = Receive {
-            max: 1,
-            visibility_ms: 1_000,
-            ..Receive::default()
-        };
+        let one = Receive { max: 1, visibility_ms: 1_000, ..Receive::default() };
         (0..).take_while(|_| !trial.receive(&one).is_empty()).count() as u64
     }
 }

@@ -57,13 +57,8 @@ impl Model {
         timers.sort_unstable_by_key(|item| (item.from, item.sequence));
         timers.truncate(4_096);
         let next = timers.last().filter(|_| timers.len() == 4_096);
-        self.redelay = next.map(|item| Redelay {
-            next: (item.from, item.sequence + 1),
-            ..redelay
-        });
-        let delayed = timers
-            .into_iter()
-            .filter(|item| !item.received && item.from > redelay.at);
+        self.redelay = next.map(|item| Redelay { next: (item.from, item.sequence + 1), ..redelay });
+        let delayed = timers.into_iter().filter(|item| !item.received && item.from > redelay.at);
         for item in delayed.filter(|item| item.sequence < redelay.end) {
             item.from = item.sent + redelay.delay;
             item.is_out = item.from > now;

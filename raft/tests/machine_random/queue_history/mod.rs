@@ -54,26 +54,17 @@ impl History {
 
     /// One in which messages travel, too.
     pub(crate) fn travelling(seed: u64) -> History {
-        History {
-            travels: true,
-            ..History::new(seed)
-        }
+        History { travels: true, ..History::new(seed) }
     }
 
     /// The same with bursts of messages.
     pub(crate) fn with_bursts(self) -> History {
-        History {
-            bursts: true,
-            ..self
-        }
+        History { bursts: true, ..self }
     }
 
     /// The next commands and the batch that carries them.
     pub(crate) fn next_batch(&mut self) -> (Vec<QueueCommand>, Batch) {
-        let step = *self
-            .random
-            .pick(&[0, 1, 500, 1_000, 5_000, 20_000])
-            .expect("not empty");
+        let step = *self.random.pick(&[0, 1, 500, 1_000, 5_000, 20_000]).expect("not empty");
         self.now = match self.random.below(60) {
             0 => self.now + 130_000,
             3 => self.now + 230_000,
@@ -81,10 +72,7 @@ impl History {
             2 => self.now.saturating_sub(3_000),
             _ => self.now + step,
         };
-        let retried = self
-            .random
-            .chance(15)
-            .then(|| self.random.pick(&self.last).cloned());
+        let retried = self.random.chance(15).then(|| self.random.pick(&self.last).cloned());
         let mut commands: Vec<_> = retried.flatten().into_iter().collect();
         commands.extend(self.fenced());
         for _ in 0..1 + self.random.below(4) {
@@ -98,24 +86,13 @@ impl History {
             };
             let bits = self.random.bits();
             let key = [bits.to_be_bytes(), (!bits).to_be_bytes()].concat();
-            let invocation = if self.random.chance(70) {
-                key.into()
-            } else {
-                Bytes::new()
-            };
-            commands.push(QueueCommand {
-                invocation,
-                op: Some(op),
-            });
+            let invocation = if self.random.chance(70) { key.into() } else { Bytes::new() };
+            commands.push(QueueCommand { invocation, op: Some(op) });
         }
-        self.last
-            .extend(commands.iter().filter(|c| !c.invocation.is_empty()).cloned());
+        self.last.extend(commands.iter().filter(|c| !c.invocation.is_empty()).cloned());
         let forget = self.last.len().saturating_sub(20);
         self.last.drain(..forget);
-        let encoded = commands
-            .iter()
-            .map(|command| command.encode_to_vec().into())
-            .collect();
+        let encoded = commands.iter().map(|command| command.encode_to_vec().into()).collect();
         (
             commands,
             Batch {
@@ -137,31 +114,19 @@ impl History {
             return None;
         }
         let bits = self.random.bits().to_be_bytes();
-        let late = QueueCommand {
-            invocation: [bits, bits].concat().into(),
-            op: Some(self.send()),
-        };
-        let sends = self
-            .last
-            .iter()
-            .filter(|c| matches!(c.op, Some(QueueOp::Send(_))));
+        let late = QueueCommand { invocation: [bits, bits].concat().into(), op: Some(self.send()) };
+        let sends = self.last.iter().filter(|c| matches!(c.op, Some(QueueOp::Send(_))));
         let sends: Vec<&QueueCommand> = sends.chain([&late]).collect();
         let send = (*self.random.pick(&sends)?).clone();
         self.last.push(send.clone());
-        Some(QueueCommand {
-            invocation: send.invocation,
-            op: Some(QueueOp::Fence(Fence {})),
-        })
+        Some(QueueCommand { invocation: send.invocation, op: Some(QueueOp::Fence(Fence {})) })
     }
 
     /// Remembers receipts of a reply.
     pub(crate) fn learn(&mut self, reply: &Reply) {
-        let answer = reply
-            .message::<QueueReply>()
-            .and_then(|reply| reply.answer.as_ref());
+        let answer = reply.message::<QueueReply>().and_then(|reply| reply.answer.as_ref());
         if let Some(QueueAnswer::Received(received)) = answer {
-            self.receipts
-                .extend(received.messages.iter().filter_map(|message| message.receipt));
+            self.receipts.extend(received.messages.iter().filter_map(|message| message.receipt));
             let forget = self.receipts.len().saturating_sub(40);
             self.receipts.drain(..forget);
         }

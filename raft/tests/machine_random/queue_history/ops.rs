@@ -41,9 +41,7 @@ impl History {
             }
             65..85 => {
                 let count = self.random.below(4);
-                QueueOp::Delete(Delete {
-                    receipts: (0..count).map(|_| self.receipt()).collect(),
-                })
+                QueueOp::Delete(Delete { receipts: (0..count).map(|_| self.receipt()).collect() })
             }
             85..97 => self.change_visibility(),
             97..99 => self.configure(),
@@ -72,17 +70,11 @@ impl History {
         let entries = (0..1 + self.random.below(3)).map(|_| SendEntry {
             body: self.random.bits().to_string().into(),
             attributes: Bytes::from_static(b"attributes"),
-            delay_ms: if self.random.chance(20) {
-                self.random.below(8_000)
-            } else {
-                0
-            },
+            delay_ms: if self.random.chance(20) { self.random.below(8_000) } else { 0 },
             group: self.group(),
             deduplication_id: format!("d{}", self.random.below(200)),
         });
-        QueueOp::Send(Send {
-            entries: entries.collect(),
-        })
+        QueueOp::Send(Send { entries: entries.collect() })
     }
 
     /// About as many as a batch drops when they are too old, or makes visible when their delay
@@ -106,22 +98,15 @@ impl History {
             deduplication_id: format!("b{id}-{number}"),
             ..SendEntry::default()
         });
-        QueueOp::Send(Send {
-            entries: entries.collect(),
-        })
+        QueueOp::Send(Send { entries: entries.collect() })
     }
 
     fn change_visibility(&mut self) -> QueueOp {
         let entries = (0..self.random.below(4)).map(|_| {
             let visibility = *self.random.pick(&[0, 2_000, 40_000, 43_200_000]).expect("some");
-            VisibilityEntry {
-                receipt: Some(self.receipt()),
-                visibility_ms: visibility,
-            }
+            VisibilityEntry { receipt: Some(self.receipt()), visibility_ms: visibility }
         });
-        QueueOp::ChangeVisibility(ChangeVisibility {
-            entries: entries.collect(),
-        })
+        QueueOp::ChangeVisibility(ChangeVisibility { entries: entries.collect() })
     }
 
     pub(super) fn configure(&mut self) -> QueueOp {
@@ -138,10 +123,8 @@ impl History {
 
     /// One that was given out, mostly.
     pub(super) fn receipt(&mut self) -> Receipt {
-        let invented = Receipt {
-            sequence: self.random.below(30),
-            delivery: self.random.below(3) as u32,
-        };
+        let invented =
+            Receipt { sequence: self.random.below(30), delivery: self.random.below(3) as u32 };
         let given = self.random.pick(&self.receipts).copied();
         given.filter(|_| self.random.chance(95)).unwrap_or(invented)
     }

@@ -73,13 +73,7 @@ impl DiskFile for Handle {
     }
 
     fn links(&self) -> io::Result<u64> {
-        Ok(self
-            .0
-            .lock()
-            .names
-            .values()
-            .filter(|file| **file == self.1)
-            .count() as u64)
+        Ok(self.0.lock().names.values().filter(|file| **file == self.1).count() as u64)
     }
 
     fn len(&self) -> io::Result<u64> {

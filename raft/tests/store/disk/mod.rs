@@ -121,9 +121,7 @@ impl CrashDisk {
         world.durable_names = world.names.clone();
         world.name_changes.clear();
         (world.ends_at, world.operations) = (None, 0);
-        CrashDisk {
-            world: Arc::new(Mutex::new(world)),
-        }
+        CrashDisk { world: Arc::new(Mutex::new(world)) }
     }
 
     pub(crate) fn read(&self, path: &Path) -> Vec<u8> {
@@ -134,11 +132,7 @@ impl CrashDisk {
     pub(crate) fn replace(&self, path: &Path, bytes: Vec<u8>) {
         let mut world = self.world.lock();
         let file = world.names[path];
-        world.files[file] = File {
-            durable: bytes.clone(),
-            bytes,
-            writes: Vec::new(),
-        };
+        world.files[file] = File { durable: bytes.clone(), bytes, writes: Vec::new() };
     }
 
     pub(crate) fn paths(&self) -> Vec<PathBuf> {

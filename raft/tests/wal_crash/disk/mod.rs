@@ -145,10 +145,7 @@ impl CrashDisk {
     /// A disk of its own with the same contents, page cache included.
     pub(crate) fn fork(&self) -> CrashDisk {
         let state = self.state.lock().clone();
-        CrashDisk {
-            state: Arc::new(Mutex::new(state)),
-            hook: Arc::default(),
-        }
+        CrashDisk { state: Arc::new(Mutex::new(state)), hook: Arc::default() }
     }
 
     /// Drops what was not synced, or some of it.

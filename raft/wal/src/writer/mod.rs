@@ -199,9 +199,7 @@ impl Writer {
                     Ok(())
                 })
             }
-            Action::Mark {
-                kind, index, body, ..
-            } => self.place(*kind, group, *index, body),
+            Action::Mark { kind, index, body, .. } => self.place(*kind, group, *index, body),
             Action::Truncate { end, .. } => self.place(RecordKind::Truncate, group, *end, &[]),
             Action::Forget { .. } => self.place(RecordKind::Forget, group, 0, &[]),
             Action::Seal | Action::Close => {
@@ -299,12 +297,7 @@ impl Writer {
                 self.publish_entries(&op.group, first, &placed[..bodies.len()]);
                 bodies.len()
             }
-            Action::Mark {
-                kind,
-                index,
-                body,
-                dead,
-            } => {
+            Action::Mark { kind, index, body, dead } => {
                 self.live.set_mark(group, kind, index, body, placed[0].segment);
                 self.live.remove_entries(&dead);
                 1
@@ -338,9 +331,7 @@ impl Writer {
     fn publish_entries(&mut self, group: &Arc<GroupIndex>, first: u64, placed: &[Location]) {
         let live = &mut self.live;
         let mut state = group.state.lock();
-        state
-            .entries
-            .publish(first, placed, |segment| live.add_entry(segment));
+        state.entries.publish(first, placed, |segment| live.add_entry(segment));
         state.entries.evict_to(self.shared.options.group_cache_bytes);
         drop(state);
         let bytes = placed.iter().map(|at| at.body_bytes as usize).sum();
@@ -364,12 +355,7 @@ impl Writer {
     fn reject(&mut self, reason: &WalError) {
         let queued = self.shared.end(reason.clone());
         let mut bytes = 0;
-        for op in self
-            .in_flight
-            .drain(..)
-            .chain(self.waiting.drain(..))
-            .chain(queued)
-        {
+        for op in self.in_flight.drain(..).chain(self.waiting.drain(..)).chain(queued) {
             bytes += op.bytes();
             if let Some(done) = op.done {
                 done(Err(reason.clone()));
@@ -380,13 +366,7 @@ impl Writer {
 }
 
 fn is_vote(op: &Op) -> bool {
-    matches!(
-        op.action,
-        Action::Mark {
-            kind: RecordKind::Vote,
-            ..
-        }
-    )
+    matches!(op.action, Action::Mark { kind: RecordKind::Vote, .. })
 }
 
 pub(crate) fn aligned(bytes: usize) -> usize {

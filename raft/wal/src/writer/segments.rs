@@ -93,9 +93,7 @@ impl Writer {
         while let Some(unneeded) = self.live.take_unneeded() {
             self.shared.segments.write().remove(&unneeded.sequence);
             directory.recycle(&unneeded)?;
-            self.shared
-                .first_segment
-                .store(unneeded.sequence + 1, Ordering::Release);
+            self.shared.first_segment.store(unneeded.sequence + 1, Ordering::Release);
         }
         Ok(())
     }

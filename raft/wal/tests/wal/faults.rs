@@ -23,10 +23,7 @@ async fn fails_for_good(switch: fn(&mut Faults, bool), says: &str, tries: u64) {
     // Queued before or after the failure is known: rejected either way.
     let queued = log.append(LogIndex(3), vec![Bytes::from("lost")], second);
     let error = first_result.recv().unwrap().unwrap_err();
-    assert!(
-        matches!(&error, WalError::Failed(reason) if reason.contains(says)),
-        "{error}"
-    );
+    assert!(matches!(&error, WalError::Failed(reason) if reason.contains(says)), "{error}");
     match queued {
         Ok(()) => assert!(second_result.recv().unwrap().is_err()),
         Err(error) => assert!(matches!(error, WalError::Failed(_))),

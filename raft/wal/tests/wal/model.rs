@@ -30,11 +30,7 @@ fn state(wal: &Wal) -> Models {
         let entries: BTreeMap<u64, Bytes> = (first.0..).zip(bodies).collect();
         let bytes: usize = entries.values().map(Bytes::len).sum();
         assert_eq!(log.bytes_since_purge(), bytes as u64);
-        let model = Model {
-            entries,
-            purged: log.purged(),
-            vote: log.vote(),
-        };
+        let model = Model { entries, purged: log.purged(), vote: log.vote() };
         models.insert(group, model);
     }
     models

@@ -9,9 +9,7 @@ use crate::support::{append, done, entries, open, segments, vote};
 
 fn purge(wal: &raft_wal::Wal, group: u64, last: u64) {
     let description = Bytes::from(format!("purged {last}"));
-    wal.group(GroupId(group))
-        .purge(LogIndex(last), description)
-        .unwrap();
+    wal.group(GroupId(group)).purge(LogIndex(last), description).unwrap();
 }
 
 #[tokio::test]
@@ -142,9 +140,7 @@ async fn what_cannot_be_appended_is_rejected() {
     assert!(matches!(forgotten, Err(WalError::Forgotten(GroupId(1)))));
     append(&wal.group(GroupId(1)), 1, &["another life"]);
     wal.close().await.unwrap();
-    let closed = wal
-        .group(GroupId(1))
-        .append(LogIndex(2), vec![Bytes::new()], done().0);
+    let closed = wal.group(GroupId(1)).append(LogIndex(2), vec![Bytes::new()], done().0);
     assert!(matches!(closed, Err(WalError::Closed)));
     assert_eq!(entries(&open(dir.path()), 1), [(1, "another life".into())]);
 }
@@ -153,9 +149,7 @@ async fn what_cannot_be_appended_is_rejected() {
 async fn entries_may_exceed_a_segment() {
     let dir = tempfile::tempdir().unwrap();
     // The first finds the log empty. Others end around the last byte of a usual segment.
-    let lengths = [50_000, 1, 20_000, 20_000]
-        .into_iter()
-        .chain((11_600..12_400).step_by(40));
+    let lengths = [50_000, 1, 20_000, 20_000].into_iter().chain((11_600..12_400).step_by(40));
     let bodies: Vec<String> = lengths.map(|length| "x".repeat(length)).collect();
     let wal = open(dir.path());
     let texts: Vec<&str> = bodies.iter().map(String::as_str).collect();

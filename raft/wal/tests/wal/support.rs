@@ -43,18 +43,14 @@ pub(crate) fn append(log: &GroupLog, first: u64, bodies: &[&str]) {
 
 pub(crate) fn vote(log: &GroupLog, vote: &str) {
     let (done, durable) = done();
-    log.save_vote(Bytes::copy_from_slice(vote.as_bytes()), done)
-        .unwrap();
+    log.save_vote(Bytes::copy_from_slice(vote.as_bytes()), done).unwrap();
     durable.recv().unwrap().unwrap();
 }
 
 /// All entries, as text.
 pub(crate) fn entries(wal: &Wal, group: u64) -> Vec<(u64, String)> {
     let run = wal.group(GroupId(group)).read(0..u64::MAX, usize::MAX).unwrap();
-    let texts = run
-        .bodies
-        .iter()
-        .map(|body| String::from_utf8(body.to_vec()).unwrap());
+    let texts = run.bodies.iter().map(|body| String::from_utf8(body.to_vec()).unwrap());
     (run.first.0..).zip(texts).collect()
 }
 
@@ -75,11 +71,7 @@ pub(crate) fn copy(dir: &Path) -> tempfile::TempDir {
     for file in std::fs::read_dir(dir).unwrap() {
         let file = file.unwrap();
         // Files that are made ahead come and go by themselves, and hold nothing.
-        if file
-            .path()
-            .extension()
-            .is_some_and(|end| end == "new" || end == "spare")
-        {
+        if file.path().extension().is_some_and(|end| end == "new" || end == "spare") {
             continue;
         }
         std::fs::copy(file.path(), copy.path().join(file.file_name())).unwrap();

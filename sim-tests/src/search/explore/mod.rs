@@ -73,20 +73,12 @@ const LINES: u64 = 10;
 impl Progress {
     fn new(runs: u64) -> Progress {
         let on_terminal = std::io::stderr().is_terminal();
-        let bar = if on_terminal {
-            ProgressBar::new(runs)
-        } else {
-            ProgressBar::hidden()
-        };
+        let bar = if on_terminal { ProgressBar::new(runs) } else { ProgressBar::hidden() };
         let template = "{bar:30} {pos} of {len} runs, {msg}; {elapsed} gone, {eta} to go";
         if let Ok(style) = ProgressStyle::with_template(template) {
             bar.set_style(style);
         }
-        Progress {
-            bar,
-            on_terminal,
-            every: (runs / LINES).max(1),
-        }
+        Progress { bar, on_terminal, every: (runs / LINES).max(1) }
     }
 
     fn say(&self, line: &str) {
@@ -95,8 +87,7 @@ impl Progress {
 
     fn go_on(&self, last: &Report, so_far: &Summary) {
         self.bar.inc(1);
-        self.bar
-            .set_message(format!("{} with violations", so_far.failed()));
+        self.bar.set_message(format!("{} with violations", so_far.failed()));
         if !self.on_terminal && so_far.runs.is_multiple_of(self.every) {
             eprintln!(
                 "{} runs, {} with violations; last seed {}",

@@ -16,10 +16,7 @@ mod runners;
 /// The service. Its workload checks the rules itself, because they are about what runners did.
 pub(super) const ANALYTICS: Service = Service {
     name: "analytics",
-    wire: Wire::Json {
-        version: "1.1",
-        target: "KinesisAnalytics_20180523",
-    },
+    wire: Wire::Json { version: "1.1", target: "KinesisAnalytics_20180523" },
     workloads: &[&APPLICATIONS],
     judge: |_, _| Vec::new(),
     tell: |_, _, _| Lines::new(),
@@ -46,13 +43,7 @@ async fn run(context: Context) -> Result<()> {
     }
     let runners = runners::Runners::default();
     let runners = try_join(runners.run(&context, "one"), runners.run(&context, "other"));
-    let owners = ["a", "b", "c"].map(|name| {
-        Owner {
-            context: &context,
-            name,
-        }
-        .run()
-    });
+    let owners = ["a", "b", "c"].map(|name| Owner { context: &context, name }.run());
     tokio::select! {
         biased;
         verdict = runners => verdict.map(drop),
@@ -61,12 +52,7 @@ async fn run(context: Context) -> Result<()> {
 }
 
 async fn call(context: &Context, manner: Manner, operation: &'static str, input: Value) -> Outcome {
-    let request = Request {
-        service: &ANALYTICS,
-        label: &context.name,
-        operation,
-        input,
-    };
+    let request = Request { service: &ANALYTICS, label: &context.name, operation, input };
     context.client.call_so(manner, request).await
 }
 
@@ -85,15 +71,11 @@ impl Owner<'_> {
         self.context.phase("waits for its operations");
         let pending = json!({"OperationStatus": "IN_PROGRESS"});
         self.until("ListApplicationOperations", pending, |outcome| {
-            outcome
-                .done()
-                .is_some_and(|list| list["ApplicationOperationInfoList"] == json!([]))
+            outcome.done().is_some_and(|list| list["ApplicationOperationInfoList"] == json!([]))
         })
         .await?;
         self.until("ListApplicationSnapshots", json!({}), |outcome| {
-            outcome
-                .done()
-                .is_some_and(|list| !list.to_string().contains("CREATING"))
+            outcome.done().is_some_and(|list| !list.to_string().contains("CREATING"))
         })
         .await?;
         self.until("DeleteApplication", json!({"CreateTimestamp": created}), |outcome| {
@@ -136,10 +118,7 @@ impl Owner<'_> {
                 _ if detail["ApplicationStatus"] == "READY" => ("StartApplication", json!({})),
                 0 => ("StopApplication", json!({"Force": rng.percent(40)})),
                 1 => ("RollbackApplication", version),
-                2 => (
-                    "CreateApplicationSnapshot",
-                    json!({"SnapshotName": number.to_string()}),
-                ),
+                2 => ("CreateApplicationSnapshot", json!({"SnapshotName": number.to_string()})),
                 _ => {
                     let role = format!("arn:aws:iam::000000000000:role/flink-{number}");
                     version["ServiceExecutionRoleUpdate"] = role.into();

@@ -29,10 +29,7 @@ impl Runners {
     /// Runs one runner after another. Returns only if a rule is broken.
     pub(super) async fn run(&self, context: &Context, name: &str) -> Result<()> {
         let mut rng = context.rng.child(name);
-        let once = Manner {
-            attempts: 1,
-            ..Manner::PATIENT
-        };
+        let once = Manner { attempts: 1, ..Manner::PATIENT };
         let mut beat = Heartbeat {
             runner: name.to_owned(),
             storage: "shared".to_owned(),
@@ -45,12 +42,7 @@ impl Runners {
             let until = now() + LEASE;
             let outcome = call(context, once, "RunnerHeartbeat", json!(beat)).await;
             if let Some(answer) = outcome.done() {
-                self.obey(
-                    &mut beat,
-                    serde_json::from_value(answer.clone())?,
-                    until,
-                    &mut rng,
-                )?;
+                self.obey(&mut beat, serde_json::from_value(answer.clone())?, until, &mut rng)?;
             }
             pause(&mut rng, 1_000).await;
             match rng.range(0..60) {
@@ -60,10 +52,7 @@ impl Runners {
                     if fate > 2 {
                         self.release(&beat.runner);
                         beat.sequence += 1;
-                        let last = Heartbeat {
-                            leaving: true,
-                            ..beat.clone()
-                        };
+                        let last = Heartbeat { leaving: true, ..beat.clone() };
                         call(context, once, "RunnerHeartbeat", json!(last)).await;
                     }
                     beat.runner = format!("{name}-{}", beat.sequence);
@@ -104,10 +93,7 @@ impl Runners {
             if run != before {
                 let is_next = run > before && (before == 0 || !is_active(&job.report));
                 ensure!(is_next, "one run: run {run} of {name} follows {:?}", job.report);
-                job.report = Report {
-                    run,
-                    ..Report::default()
-                };
+                job.report = Report { run, ..Report::default() };
             }
             step(&mut job.report, &assignment, rng);
             job.actor = is_active(&job.report).then(|| (beat.runner.clone(), until));
@@ -123,10 +109,7 @@ fn is_active(report: &Report) -> bool {
 
 fn step(report: &mut Report, assignment: &Assignment, rng: &mut Rng) {
     let mut take = |report: &mut Report, id: &String| {
-        let result = rng
-            .percent(80)
-            .then(|| format!("snapshots/{id}"))
-            .ok_or("no room".to_owned());
+        let result = rng.percent(80).then(|| format!("snapshots/{id}")).ok_or("no room".to_owned());
         report.snapshots.entry(id.clone()).or_insert(result).is_ok()
     };
     if let (Phase::Running, Some(id)) = (report.phase, assignment.take.first()) {

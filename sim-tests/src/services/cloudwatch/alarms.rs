@@ -28,21 +28,10 @@ pub(super) const ALARMS: Workload = Workload {
 };
 
 /// Calls to these are recorded as CloudWatch's, because their own rules expect other senders.
-pub(super) const QUEUES: Service = Service {
-    wire: SQS.wire,
-    ..CLOUDWATCH
-};
-const TOPICS: Service = Service {
-    wire: SNS.wire,
-    ..CLOUDWATCH
-};
-const GROUPS: Service = Service {
-    wire: Wire::Form {
-        version: "2011-01-01",
-        maps: &[],
-    },
-    ..CLOUDWATCH
-};
+pub(super) const QUEUES: Service = Service { wire: SQS.wire, ..CLOUDWATCH };
+const TOPICS: Service = Service { wire: SNS.wire, ..CLOUDWATCH };
+const GROUPS: Service =
+    Service { wire: Wire::Form { version: "2011-01-01", maps: &[] }, ..CLOUDWATCH };
 
 /// Far longer than an evaluation or a delivery takes once there are no faults.
 const TIMEOUT: Duration = Duration::from_secs(150);
@@ -75,19 +64,10 @@ async fn run(context: Context) -> Result<()> {
     let (puts, ()) = tokio::try_join!(load(&context, &names[0]), gauges::load(&context))?;
     context.phase("waits for evaluations");
     let now_seconds = settle(&context, &names).await?;
-    done(
-        &context,
-        &CLOUDWATCH,
-        "DeleteAlarms",
-        json!({"AlarmNames": names}),
-    )
-    .await?;
+    done(&context, &CLOUDWATCH, "DeleteAlarms", json!({"AlarmNames": names})).await?;
     let repeats_max = (now() - began + context.setting.clock_slack).as_secs() / REPEAT_SECONDS;
-    let changes = [
-        changes(&context, &names[0]).await?,
-        changes(&context, &names[1]).await?,
-    ]
-    .concat();
+    let changes =
+        [changes(&context, &names[0]).await?, changes(&context, &names[1]).await?].concat();
     check_steps(&context, &changes, repeats_max).await?;
     check_announced(&context, &queue, changes).await?;
     gauges::check(&context, now_seconds).await?;
@@ -142,12 +122,7 @@ async fn load(context: &Context, name: &str) -> Result<RangeInclusive<u64>> {
 }
 
 async fn is_acknowledged(context: &Context, operation: &'static str, input: Value) -> Result<bool> {
-    let request = Request {
-        service: &CLOUDWATCH,
-        label: &context.name,
-        operation,
-        input,
-    };
+    let request = Request { service: &CLOUDWATCH, label: &context.name, operation, input };
     match context.client.call_so(Manner::PATIENT, request).await {
         Outcome::Rejected(error) => bail!("{operation}: {error}"),
         outcome => Ok(outcome.done().is_some()),
@@ -160,13 +135,8 @@ async fn settle(context: &Context, names: &[String; 2]) -> Result<f64> {
     done(context, &CLOUDWATCH, "SetAlarmState", input).await?;
     let until = now().max(context.setting.load_end) + TIMEOUT;
     loop {
-        let found = done(
-            context,
-            &CLOUDWATCH,
-            "DescribeAlarms",
-            json!({"AlarmNames": names}),
-        )
-        .await?;
+        let found =
+            done(context, &CLOUDWATCH, "DescribeAlarms", json!({"AlarmNames": names})).await?;
         let [reset, steady] = [0, 1].map(|index| &found["MetricAlarms"][index]);
         if reset["StateValue"] == "OK" && steady["StateValue"] == "ALARM" {
             return Ok(reset["StateUpdatedTimestamp"].as_f64().unwrap_or_default());
@@ -241,13 +211,8 @@ async fn check_puts(context: &Context, now_seconds: f64, puts: RangeInclusive<u6
         "StartTime": now_seconds - 7200.0, "EndTime": now_seconds + 7200.0,
     });
     let reply = done(context, &CLOUDWATCH, "GetMetricStatistics", input).await?;
-    let sum: f64 = items(&reply["Datapoints"])
-        .filter_map(|point| point["Sum"].as_f64())
-        .sum();
-    ensure!(
-        puts.contains(&(sum as u64)),
-        "counted once: {puts:?} puts gave {sum}"
-    );
+    let sum: f64 = items(&reply["Datapoints"]).filter_map(|point| point["Sum"].as_f64()).sum();
+    ensure!(puts.contains(&(sum as u64)), "counted once: {puts:?} puts gave {sum}");
     Ok(())
 }
 

@@ -8,10 +8,7 @@ mod gauges;
 /// The service.
 pub(super) const CLOUDWATCH: Service = Service {
     name: "cloudwatch",
-    wire: Wire::Json {
-        version: "1.0",
-        target: "GraniteServiceVersion20100801",
-    },
+    wire: Wire::Json { version: "1.0", target: "GraniteServiceVersion20100801" },
     workloads: &[&alarms::ALARMS],
     judge: |_, _| Vec::new(),
     tell: |_, _, _| Lines::new(),

@@ -25,15 +25,10 @@ pub(super) fn names(text: &str) -> impl Iterator<Item = &str> {
 
 pub(super) fn judge(history: &History, _: &Allowance) -> Vec<Violation> {
     let mut violations = Vec::new();
-    let ends = history
-        .of(FIREHOSE.name)
-        .filter(|call| call.operation == LAST_CALL);
+    let ends = history.of(FIREHOSE.name).filter(|call| call.operation == LAST_CALL);
     for end in ends.filter(|call| call.outcome.done().is_some()) {
         let is_own = |call: &&Call| call.resource.label == end.resource.label;
-        let reads = history
-            .of(S3.name)
-            .filter(is_own)
-            .filter(|call| call.operation == "GetObject");
+        let reads = history.of(S3.name).filter(is_own).filter(|call| call.operation == "GetObject");
         let objects: BTreeMap<&str, &str> = reads
             .filter_map(|call| {
                 Some((

@@ -28,14 +28,8 @@ pub(super) const DELIVERY: Workload = Workload {
 };
 
 /// Calls to these are recorded as Firehose's, because their own rules expect other readers.
-const STREAMS: Service = Service {
-    wire: KINESIS.wire,
-    ..FIREHOSE
-};
-const TOPICS: Service = Service {
-    wire: SNS.wire,
-    ..FIREHOSE
-};
+const STREAMS: Service = Service { wire: KINESIS.wire, ..FIREHOSE };
+const TOPICS: Service = Service { wire: SNS.wire, ..FIREHOSE };
 
 const ROLE: &str = "arn:aws:iam::000000000000:role/delivery";
 /// Far longer than a delivery takes once there are no faults.
@@ -57,13 +51,9 @@ async fn run(context: Context) -> anyhow::Result<()> {
         sleep(Duration::from_secs(10)).await;
         let mut is_empty = true;
         for name in &streams {
-            let status = done(
-                &context,
-                &FIREHOSE,
-                "GetDeliveryStatus",
-                json!({"DeliveryStreamName": name}),
-            )
-            .await?;
+            let status =
+                done(&context, &FIREHOSE, "GetDeliveryStatus", json!({"DeliveryStreamName": name}))
+                    .await?;
             is_empty &= status["BacklogRecords"] == 0;
         }
         let objects = objects(&context, &context.name).await?;
@@ -76,14 +66,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
             break;
         }
     }
-    done(
-        &context,
-        &FIREHOSE,
-        LAST_CALL,
-        json!({"DeliveryStreamName": streams[0]}),
-    )
-    .await
-    .map(drop)
+    done(&context, &FIREHOSE, LAST_CALL, json!({"DeliveryStreamName": streams[0]})).await.map(drop)
 }
 
 /// Creates the sources and the delivery streams, and returns the topic's ARN.
@@ -92,13 +75,7 @@ async fn set_up(context: &Context, [direct, streamed]: &[String; 2]) -> anyhow::
     let topic = done(context, &TOPICS, "CreateTopic", json!({"Name": name})).await?;
     let topic = text(&topic["TopicArn"]);
     let arn = |service, resource: String| topic.replace(":sns:", service).replace(name, &resource);
-    create(
-        context,
-        &STREAMS,
-        "CreateStream",
-        json!({"StreamName": name, "ShardCount": 1}),
-    )
-    .await?;
+    create(context, &STREAMS, "CreateStream", json!({"StreamName": name, "ShardCount": 1})).await?;
     for stream in [streamed, direct] {
         let hints = json!({"SizeInMBs": 1, "IntervalInSeconds": rng.pick(&[0, 1, 3])});
         let [mut to, backup] = PREFIXES.map(|prefix| {
@@ -165,18 +142,12 @@ async fn produce(
             "Publish" => (&TOPICS, json!({"TopicArn": topic, "Message": record(0).trim()})),
             "PutRecord" => {
                 let (name, key) = (&context.name, number.to_string());
-                (
-                    &STREAMS,
-                    json!({"StreamName": name, "PartitionKey": key, "Data": data(0)}),
-                )
+                (&STREAMS, json!({"StreamName": name, "PartitionKey": key, "Data": data(0)}))
             }
             _ => {
                 let records =
                     Vec::from_iter((0..rng.range(1..10)).map(|part| json!({"Data": data(part)})));
-                (
-                    &FIREHOSE,
-                    json!({"DeliveryStreamName": direct, "Records": records}),
-                )
+                (&FIREHOSE, json!({"DeliveryStreamName": direct, "Records": records}))
             }
         };
         let records = sent(&input);
@@ -223,11 +194,6 @@ async fn call(
     operation: &'static str,
     input: Value,
 ) -> Outcome {
-    let request = Request {
-        service,
-        label: &context.name,
-        operation,
-        input,
-    };
+    let request = Request { service, label: &context.name, operation, input };
     context.client.call_so(Manner::PATIENT, request).await
 }

@@ -10,10 +10,7 @@ mod workloads;
 /// The service.
 pub(super) const KINESIS: Service = Service {
     name: "kinesis",
-    wire: Wire::Json {
-        version: "1.1",
-        target: "Kinesis_20131202",
-    },
+    wire: Wire::Json { version: "1.1", target: "Kinesis_20131202" },
     workloads: workloads::WORKLOADS,
     judge: rules::judge,
     tell: records::tell,

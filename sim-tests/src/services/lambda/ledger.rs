@@ -52,10 +52,7 @@ impl Ledger {
         let lost = Vec::from_iter(self.open.difference(&self.given_up).take(10));
         ensure!(lost.is_empty(), "processed: {lost:?} never succeeded");
         for (earlier, later) in &self.overtaken {
-            ensure!(
-                self.given_up.contains(earlier),
-                "in order: {later} came before {earlier}"
-            );
+            ensure!(self.given_up.contains(earlier), "in order: {later} came before {earlier}");
         }
         Ok(())
     }
@@ -67,9 +64,7 @@ mod tests {
 
     fn after(batches: &[&[&str]]) -> Ledger {
         let mut ledger = Ledger::default();
-        ["s/a/1", "s/a/2", "s/b/1"]
-            .iter()
-            .for_each(|name| ledger.acknowledge(name));
+        ["s/a/1", "s/a/2", "s/b/1"].iter().for_each(|name| ledger.acknowledge(name));
         for batch in batches {
             ledger.start(batch);
             batch.iter().for_each(|name| ledger.succeed(name));
@@ -79,11 +74,7 @@ mod tests {
 
     #[test]
     fn repeats_are_allowed_but_no_losses_and_no_overtaking() {
-        assert!(
-            after(&[&["s/b/1"], &["s/a/1", "s/a/2"], &["s/a/1"]])
-                .check()
-                .is_ok()
-        );
+        assert!(after(&[&["s/b/1"], &["s/a/1", "s/a/2"], &["s/a/1"]]).check().is_ok());
         assert!(after(&[&["s/a/1", "s/a/2"]]).check().is_err());
         let mut swapped = after(&[&["s/b/1", "s/a/2", "s/a/1"]]);
         assert!(swapped.check().is_err());

@@ -27,16 +27,5 @@ async fn call(
     (service, operation, input): Operation,
 ) -> Outcome {
     let label = &context.name;
-    context
-        .client
-        .call_so(
-            manner,
-            Request {
-                service,
-                label,
-                operation,
-                input,
-            },
-        )
-        .await
+    context.client.call_so(manner, Request { service, label, operation, input }).await
 }

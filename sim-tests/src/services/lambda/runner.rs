@@ -23,10 +23,7 @@ use crate::rng::Rng;
 use crate::services::s3::text;
 use crate::services::{Context, Manner, pause};
 
-const ONCE: Manner = Manner {
-    attempts: 1,
-    ..Manner::PATIENT
-};
+const ONCE: Manner = Manner { attempts: 1, ..Manner::PATIENT };
 const RETRY_PAUSE: Duration = Duration::from_millis(200);
 
 /// What all runners share.
@@ -87,10 +84,7 @@ impl Runners<'_> {
             let Some(reply) = reply else { continue };
             let work = Work::deserialize(reply).expect("a poll returns work");
             lease_end = sent + LEASE;
-            work.cancel
-                .iter()
-                .filter_map(|id| running.remove(id))
-                .for_each(|call| call.abort());
+            work.cancel.iter().filter_map(|id| running.remove(id)).for_each(|call| call.abort());
             for invocation in work.invocations {
                 let id = invocation.id.clone();
                 let (call, handle) = abortable(self.execute(coordinator, invocation));
@@ -102,9 +96,8 @@ impl Runners<'_> {
 
     /// Returns the invocation's id once its report is acknowledged.
     async fn execute(&self, coordinator: u32, invocation: Invocation) -> String {
-        let (ending, result) = self
-            .handle(&invocation, self.context.rng.child(&invocation.id))
-            .await;
+        let (ending, result) =
+            self.handle(&invocation, self.context.rng.child(&invocation.id)).await;
         let report = json!(Report {
             coordinator,
             id: invocation.id.clone(),
@@ -113,11 +106,7 @@ impl Runners<'_> {
             duration_us: 1_000,
             log_tail: String::new(),
         });
-        while self
-            .post("ReportInvocation", REPORT_PATH, report.clone())
-            .await
-            .is_none()
-        {}
+        while self.post("ReportInvocation", REPORT_PATH, report.clone()).await.is_none() {}
         invocation.id
     }
 
@@ -130,9 +119,7 @@ impl Runners<'_> {
         };
         let is_ordered = ["fifo", "stream"].contains(&invocation.environment.name.as_str());
         if is_ordered {
-            self.ledger
-                .borrow_mut()
-                .start(&Vec::from_iter(items.iter().map(|(name, _)| &**name)));
+            self.ledger.borrow_mut().start(&Vec::from_iter(items.iter().map(|(name, _)| &**name)));
         }
         pause(&mut rng, 200).await;
         let percent = self.failure_percent.get();
@@ -141,10 +128,7 @@ impl Runners<'_> {
                 sleep(Duration::from_secs(invocation.environment.timeout_seconds.into())).await;
             }
             let ending = *rng.pick(&[Ending::Failed, Ending::Failed, Ending::Failed, Ending::Lost]);
-            return (
-                ending,
-                json!({"errorType": "Simulated", "errorMessage": "it failed"}),
-            );
+            return (ending, json!({"errorType": "Simulated", "errorMessage": "it failed"}));
         }
         let mut failures = Vec::new();
         for (name, id) in items {
@@ -175,10 +159,7 @@ impl Runners<'_> {
     /// Makes one attempt, and pauses if it fails.
     async fn post(&self, operation: &'static str, path: &str, body: Value) -> Option<Value> {
         let input = json!({"Path": path[1..], "Body": body});
-        let reply = call(self.context, ONCE, (&LAMBDA, operation, input))
-            .await
-            .done()
-            .cloned();
+        let reply = call(self.context, ONCE, (&LAMBDA, operation, input)).await.done().cloned();
         if reply.is_none() {
             sleep(RETRY_PAUSE).await;
         }

@@ -29,14 +29,8 @@ pub(super) const FUNCTIONS: Workload = Workload {
 };
 
 /// Calls to these are recorded as Lambda's, because their own rules expect other consumers.
-const QUEUES: Service = Service {
-    wire: SQS.wire,
-    ..LAMBDA
-};
-const STREAMS: Service = Service {
-    wire: KINESIS.wire,
-    ..LAMBDA
-};
+const QUEUES: Service = Service { wire: SQS.wire, ..LAMBDA };
+const STREAMS: Service = Service { wire: KINESIS.wire, ..LAMBDA };
 
 /// Each is also the name of its function.
 const SOURCES: [&str; 4] = ["standard", "fifo", "stream", "events"];
@@ -233,9 +227,8 @@ fn give_up(ledger: &mut Ledger, body: &str) {
     let record: Value = serde_json::from_str(body).unwrap_or_default();
     if let Some(batch) = record.get("KinesisBatchInfo") {
         let place = |end: &str| (text(&batch["shardId"]).to_owned(), text(&batch[end]).to_owned());
-        let records = ledger
-            .records
-            .range(place("startSequenceNumber")..=place("endSequenceNumber"));
+        let records =
+            ledger.records.range(place("startSequenceNumber")..=place("endSequenceNumber"));
         ledger.given_up.extend(records.map(|(_, name)| name.clone()));
     } else {
         let name = record["requestPayload"]["name"].as_str().unwrap_or(body);
@@ -264,13 +257,7 @@ async fn create_queue(context: &Context, name: &str, attributes: Value) -> Resul
 async fn create(context: &Context, (service, operation, input): Operation) -> Result<()> {
     let created = done(context, service, operation, input).await.map(drop);
     // An attempt whose reply was lost may have created it.
-    created.or_else(|error| {
-        error
-            .to_string()
-            .contains("already exist")
-            .then_some(())
-            .ok_or(error)
-    })
+    created.or_else(|error| error.to_string().contains("already exist").then_some(()).ok_or(error))
 }
 
 fn arn(service: &str, resource: &str) -> String {

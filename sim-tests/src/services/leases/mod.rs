@@ -10,10 +10,7 @@ mod workload;
 /// The service.
 pub(super) const DYNAMODB: Service = Service {
     name: "dynamodb",
-    wire: Wire::Json {
-        version: "1.0",
-        target: "DynamoDB_20120810",
-    },
+    wire: Wire::Json { version: "1.0", target: "DynamoDB_20120810" },
     workloads: &[&workload::LEASES],
     judge: rules::judge,
     // Each violation names all calls that it is about.

@@ -44,10 +44,8 @@ fn owned(all: &[Seen]) -> Vec<Finding> {
     for seen in all {
         let first = *owners.entry(seen.counter).or_insert(seen);
         if first.owner != seen.owner {
-            let what = format!(
-                "{} belongs to {:?} and to {:?}",
-                seen.counter, first.owner, seen.owner
-            );
+            let what =
+                format!("{} belongs to {:?} and to {:?}", seen.counter, first.owner, seen.owner);
             found.push(Finding::new(what, [first.call, seen.call]));
         }
     }

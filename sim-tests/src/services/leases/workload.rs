@@ -74,12 +74,7 @@ async fn call(
     mut input: Value,
 ) -> Outcome {
     input["TableName"] = context.name.clone().into();
-    let request = Request {
-        service: &DYNAMODB,
-        label: &context.name,
-        operation,
-        input,
-    };
+    let request = Request { service: &DYNAMODB, label: &context.name, operation, input };
     context.client.call_so(manner, request).await
 }
 
@@ -98,8 +93,7 @@ impl Worker<'_> {
             let read = json!({ "Key": { "leaseKey": lease }, "ConsistentRead": true });
             let read = call(self.context, Manner::PATIENT, "GetItem", read).await;
             if let Some(read) = read.done() {
-                self.take(&lease, read["Item"]["leaseCounter"]["N"].as_str())
-                    .await;
+                self.take(&lease, read["Item"]["leaseCounter"]["N"].as_str()).await;
             }
             self.context.pause(&mut self.rng, 400).await;
         }
@@ -117,10 +111,7 @@ impl Worker<'_> {
                     "leaseOwner": owner,
                 });
                 let condition = "attribute_not_exists(leaseKey)";
-                (
-                    "PutItem",
-                    json!({ "Item": item, "ConditionExpression": condition }),
-                )
+                ("PutItem", json!({ "Item": item, "ConditionExpression": condition }))
             }
             Some(known) => {
                 let next = known.parse::<u64>().unwrap_or(0) + 1;
@@ -137,10 +128,7 @@ impl Worker<'_> {
                 ("UpdateItem", input)
             }
         };
-        let manner = Manner {
-            lost: usize::from(self.rng.percent(10)),
-            ..Manner::PATIENT
-        };
+        let manner = Manner { lost: usize::from(self.rng.percent(10)), ..Manner::PATIENT };
         call(self.context, manner, operation, input).await;
     }
 }

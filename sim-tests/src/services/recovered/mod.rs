@@ -21,10 +21,7 @@ pub(super) const RECOVERED: Service = Service {
 };
 
 /// The calls to its queues.
-const QUEUES: Service = Service {
-    wire: SQS.wire,
-    ..RECOVERED
-};
+const QUEUES: Service = Service { wire: SQS.wire, ..RECOVERED };
 
 /// The start of each message that is published once the recovery is complete.
 const AFTER: &str = "after";

@@ -211,16 +211,8 @@ impl Story {
         operation: &'static str,
         input: Value,
     ) -> Outcome {
-        let manner = Manner {
-            node: self.node,
-            ..Manner::PATIENT
-        };
-        let request = Request {
-            service,
-            label,
-            operation,
-            input,
-        };
+        let manner = Manner { node: self.node, ..Manner::PATIENT };
+        let request = Request { service, label, operation, input };
         self.context.client.call_so(manner, request).await
     }
 }

@@ -26,11 +26,7 @@ pub(super) const S3: Service = Service {
 pub(super) async fn create_bucket(context: &Context, name: &str) -> anyhow::Result<bool> {
     let created = done(context, &S3, "CreateBucket", json!({"Path": name}));
     let left = context.setting.load_end.saturating_sub(now());
-    Ok(tokio::time::timeout(left, created)
-        .await
-        .ok()
-        .transpose()?
-        .is_some())
+    Ok(tokio::time::timeout(left, created).await.ok().transpose()?.is_some())
 }
 
 /// The text of each object in a bucket, by key. The keys must need no encoding.
@@ -40,17 +36,10 @@ pub(super) async fn objects(
 ) -> anyhow::Result<BTreeMap<String, String>> {
     let list = done(context, &S3, "ListObjects", json!({"Path": bucket})).await?;
     let mut objects = BTreeMap::new();
-    for (key, _) in text(&list["Body"])
-        .split("<Key>")
-        .filter_map(|rest| rest.split_once("</Key>"))
+    for (key, _) in text(&list["Body"]).split("<Key>").filter_map(|rest| rest.split_once("</Key>"))
     {
-        let object = done(
-            context,
-            &S3,
-            "GetObject",
-            json!({"Path": format!("{bucket}/{key}")}),
-        )
-        .await?;
+        let object =
+            done(context, &S3, "GetObject", json!({"Path": format!("{bucket}/{key}")})).await?;
         objects.insert(key.to_owned(), text(&object["Body"]).to_owned());
     }
     Ok(objects)
@@ -64,12 +53,7 @@ pub(super) async fn done(
     input: Value,
 ) -> anyhow::Result<Value> {
     loop {
-        let request = Request {
-            service,
-            label: &context.name,
-            operation,
-            input: input.clone(),
-        };
+        let request = Request { service, label: &context.name, operation, input: input.clone() };
         match context.client.call_so(Manner::PATIENT, request).await {
             Outcome::Done(reply) => return Ok(reply),
             Outcome::Rejected(error) => anyhow::bail!("{operation}: {error}"),

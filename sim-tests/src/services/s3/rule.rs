@@ -23,21 +23,16 @@ pub(super) struct Event {
 
 /// The events in the reply to a receive.
 pub(super) fn events(reply: &Value) -> impl Iterator<Item = Event> {
-    reply["Messages"]
-        .as_array()
-        .into_iter()
-        .flatten()
-        .filter_map(|message| {
-            let body: Value =
-                serde_json::from_str(&published::text(text(&message["Body"]))).ok()?;
-            let s3 = &body["Records"][0]["s3"];
-            Some(Event {
-                message_id: text(&message["MessageId"]).to_owned(),
-                path: format!("{}/{}", text(&s3["bucket"]["name"]), text(&s3["object"]["key"])),
-                size: s3["object"]["size"].as_u64()? as usize,
-                sequencer: text(&s3["object"]["sequencer"]).to_owned(),
-            })
+    reply["Messages"].as_array().into_iter().flatten().filter_map(|message| {
+        let body: Value = serde_json::from_str(&published::text(text(&message["Body"]))).ok()?;
+        let s3 = &body["Records"][0]["s3"];
+        Some(Event {
+            message_id: text(&message["MessageId"]).to_owned(),
+            path: format!("{}/{}", text(&s3["bucket"]["name"]), text(&s3["object"]["key"])),
+            size: s3["object"]["size"].as_u64()? as usize,
+            sequencer: text(&s3["object"]["sequencer"]).to_owned(),
         })
+    })
 }
 
 pub(super) fn judge(history: &History, _: &Allowance) -> Vec<Violation> {
@@ -58,18 +53,11 @@ pub(super) fn judge(history: &History, _: &Allowance) -> Vec<Violation> {
 
 /// The first call of one client that shows a fault, and the fault.
 fn fault<'a>(calls: &[&'a Call]) -> Option<(&'a Call, &'static str)> {
-    let done = || {
-        calls
-            .iter()
-            .filter_map(|call| Some((*call, call.outcome.done()?)))
-    };
+    let done = || calls.iter().filter_map(|call| Some((*call, call.outcome.done()?)));
     let mut all: BTreeMap<String, Event> = BTreeMap::new();
     for (call, reply) in done() {
         for event in events(reply) {
-            if all
-                .get(&event.sequencer)
-                .is_some_and(|first| first.message_id != event.message_id)
-            {
+            if all.get(&event.sequencer).is_some_and(|first| first.message_id != event.message_id) {
                 return Some((call, "an event arrived twice"));
             }
             all.insert(event.sequencer.clone(), event);
@@ -79,9 +67,7 @@ fn fault<'a>(calls: &[&'a Call]) -> Option<(&'a Call, &'static str)> {
     for (call, reply) in done().filter(|(call, _)| call.operation.ends_with("Object")) {
         let (is_put, path) = (call.operation == "PutObject", text(&call.input["Path"]));
         let size = text(&(if is_put { &call.input } else { reply })["Body"]).len();
-        let mut own = all
-            .values()
-            .filter(|event| event.size == size && event.path == path);
+        let mut own = all.values().filter(|event| event.size == size && event.path == path);
         let Some(first) = own.next() else {
             return Some((call, "an object has no event"));
         };

@@ -22,14 +22,8 @@ pub(super) const UPLOADS: Workload = Workload {
 };
 
 /// Calls to these are recorded as S3's. The rules of SQS and SNS know no messages from buckets.
-const QUEUES: Service = Service {
-    wire: SQS.wire,
-    ..S3
-};
-const TOPICS: Service = Service {
-    wire: SNS.wire,
-    ..S3
-};
+const QUEUES: Service = Service { wire: SQS.wire, ..S3 };
+const TOPICS: Service = Service { wire: SNS.wire, ..S3 };
 
 /// Far longer than intents take to be settled once there are no faults.
 const TIMEOUT: Duration = Duration::from_secs(120);
@@ -53,17 +47,7 @@ async fn upload(mut context: Context) -> anyhow::Result<()> {
             operation: "PutObject",
             input: json!({"Path": format!("{bucket}/{prefix}/{name}"), "Body": "x".repeat(size)}),
         };
-        match context
-            .client
-            .call_so(
-                Manner {
-                    attempts,
-                    ..Manner::PATIENT
-                },
-                request,
-            )
-            .await
-        {
+        match context.client.call_so(Manner { attempts, ..Manner::PATIENT }, request).await {
             Outcome::Done(_) => _ = awaited.insert(size),
             Outcome::Rejected(error) => anyhow::bail!("PutObject: {error}"),
             Outcome::Unknown(_) => {}
@@ -81,9 +65,7 @@ async fn upload(mut context: Context) -> anyhow::Result<()> {
         }
         events(&reply).for_each(|event| _ = awaited.remove(&event.size));
     }
-    done(&context, &QUEUES, LAST_CALL, json!({"QueueUrl": queue}))
-        .await
-        .map(drop)
+    done(&context, &QUEUES, LAST_CALL, json!({"QueueUrl": queue})).await.map(drop)
 }
 
 /// Creates the topic, the queue and the rules. Returns the queue's URL.
@@ -105,10 +87,7 @@ async fn configure(context: &Context) -> anyhow::Result<Value> {
             kind.to_lowercase()
         )
     });
-    let body = format!(
-        "<NotificationConfiguration>{}</NotificationConfiguration>",
-        rules.concat()
-    );
+    let body = format!("<NotificationConfiguration>{}</NotificationConfiguration>", rules.concat());
     let input = json!({"Path": format!("{name}?notification"), "Body": body});
     done(context, &S3, "PutBucketNotificationConfiguration", input).await?;
     Ok(created["QueueUrl"].clone())

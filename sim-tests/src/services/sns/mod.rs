@@ -14,10 +14,7 @@ pub(super) const SNS: Service = Service {
     name: TOPICS,
     wire: Wire::Form {
         version: "2010-03-31",
-        maps: &[
-            ("Attributes", "key", "value"),
-            ("MessageAttributes", "Name", "Value"),
-        ],
+        maps: &[("Attributes", "key", "value"), ("MessageAttributes", "Name", "Value")],
     },
     workloads: workloads::WORKLOADS,
     judge: rules::judge,

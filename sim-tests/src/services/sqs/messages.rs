@@ -47,10 +47,7 @@ pub(super) fn tell(
         if messages.ids.contains(change.message_id.as_str()) {
             let (body, hidden) = (name(&change.message_id), change.visibility);
             let fate = fate(change.fate);
-            add(
-                change.call,
-                format!("makes {body:?} invisible for {hidden:?}: {fate}"),
-            );
+            add(change.call, format!("makes {body:?} invisible for {hidden:?}: {fate}"));
         }
     }
     lines
@@ -124,24 +121,12 @@ impl<'a> Messages<'a> {
     }
 
     fn has_sent(&self, send: &Send, around: &RangeInclusive<Duration>) -> bool {
-        let Send {
-            body,
-            message_id,
-            group,
-            began,
-            ..
-        } = send;
+        let Send { body, message_id, group, began, .. } = send;
         self.has(body, message_id, group.as_deref(), around, *began)
     }
 
     fn has_delivered(&self, got: &Delivery, around: &RangeInclusive<Duration>) -> bool {
-        let Delivery {
-            body,
-            message_id,
-            group,
-            began,
-            ..
-        } = got;
+        let Delivery { body, message_id, group, began, .. } = got;
         self.has(body, message_id, group.as_deref(), around, *began)
     }
 

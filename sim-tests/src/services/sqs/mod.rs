@@ -15,10 +15,7 @@ pub(super) use workloads::{
 /// The service.
 pub(super) const SQS: Service = Service {
     name: "sqs",
-    wire: Wire::Json {
-        version: "1.0",
-        target: "AmazonSQS",
-    },
+    wire: Wire::Json { version: "1.0", target: "AmazonSQS" },
     workloads: workloads::WORKLOADS,
     judge: rules::judge,
     tell: messages::tell,

@@ -133,19 +133,14 @@ async fn listen(
             tracing::debug!(%event, "acknowledgement");
             if let Some(id) = event["ErrorId"].as_u64() {
                 // After any other error, a real producer drops the fragment.
-                ensure!(
-                    matches!(id, 4000 | 4003 | 5000..),
-                    "good media was rejected: {event}"
-                );
+                ensure!(matches!(id, 4000 | 4003 | 5000..), "good media was rejected: {event}");
                 return Ok(false);
             }
             *is_answered |= event["EventType"] == "BUFFERING";
             if event["EventType"] == "PERSISTED" {
                 let index =
                     (event["FragmentTimecode"].as_u64().unwrap_or(0) / FRAGMENT_MS) as usize;
-                ledger
-                    .borrow_mut()
-                    .persisted(index, text(&event["FragmentNumber"]))?;
+                ledger.borrow_mut().persisted(index, text(&event["FragmentNumber"]))?;
                 if index == last {
                     return Ok(true);
                 }

@@ -36,32 +36,20 @@ pub(super) fn header() -> Vec<u8> {
     write::header(&[Track {
         codec_id: "V_MPEG4/ISO/AVC",
         codec_private: vec![1],
-        kind: TrackKind::Video {
-            width: 16,
-            height: 16,
-        },
+        kind: TrackKind::Video { width: 16, height: 16 },
     }])
 }
 
 impl Ledger {
     pub(super) fn new(rng: Rng) -> Ledger {
-        Ledger {
-            rng,
-            footage: Vec::new(),
-            persisted: BTreeMap::new(),
-            read: BTreeMap::new(),
-        }
+        Ledger { rng, footage: Vec::new(), persisted: BTreeMap::new(), read: BTreeMap::new() }
     }
 
     /// Adds fragments in the styles of ffmpeg and of AWS's producers.
     pub(super) fn film(&mut self) {
         let (index, rng) = (self.footage.len() as u64, &mut self.rng);
         let is_large = index % 32 == 7 && rng.percent(25);
-        let size = if is_large {
-            LARGE_FRAME_BYTES
-        } else {
-            rng.range(64..600)
-        };
+        let size = if is_large { LARGE_FRAME_BYTES } else { rng.range(64..600) };
         let data: Vec<u8> = (0..size / 8).flat_map(|_| rng.next().to_le_bytes()).collect();
         let blocks = [0, 100, 200].map(|offset| Block {
             track: 1,
@@ -84,11 +72,7 @@ impl Ledger {
             bytes.extend(write::tags(&[("AWS_KINESISVIDEO_NOTIFICATION", "")]));
             bytes.extend(write::tags(&[("AWS_KINESISVIDEO_END_OF_FRAGMENT", "")]));
         }
-        self.footage.push(Footage {
-            bytes: bytes.into(),
-            border,
-            notifies,
-        });
+        self.footage.push(Footage { bytes: bytes.into(), border, notifies });
         if is_open_ended {
             // Only the next cluster tells that this one has ended.
             self.film();
@@ -101,15 +85,9 @@ impl Ledger {
     }
 
     pub(super) fn persisted(&mut self, index: usize, number: &str) -> Result<()> {
-        ensure!(
-            index <= self.unacknowledged(),
-            "fragment {index} was acknowledged out of order"
-        );
+        ensure!(index <= self.unacknowledged(), "fragment {index} was acknowledged out of order");
         let first = self.persisted.entry(index).or_insert_with(|| number.to_owned());
-        ensure!(
-            first == number,
-            "stored once: fragment {index} persisted as {first} and {number}"
-        );
+        ensure!(first == number, "stored once: fragment {index} persisted as {first} and {number}");
         Ok(())
     }
 
@@ -121,10 +99,7 @@ impl Ledger {
             "stored once: fragment {index} was read as {first:?} and {number}"
         );
         let next = self.read.len();
-        ensure!(
-            index == next,
-            "nothing skipped: fragment {index} was read in place of {next}"
-        );
+        ensure!(index == next, "nothing skipped: fragment {index} was read in place of {next}");
         let last = self.read.values().next_back().map(String::as_str);
         ensure!(last < Some(number), "numbers rise: {number} follows {last:?}");
         self.read.insert(index, number.to_owned());
@@ -135,10 +110,7 @@ impl Ledger {
     pub(super) fn check_caught_up(&self, count: usize) -> Result<()> {
         for (index, number) in self.persisted.range(..count) {
             let read = self.read.get(index);
-            ensure!(
-                read == Some(number),
-                "persisted: fragment {index} is {number}, read {read:?}"
-            );
+            ensure!(read == Some(number), "persisted: fragment {index} is {number}, read {read:?}");
         }
         Ok(())
     }
@@ -147,19 +119,13 @@ impl Ledger {
     pub(super) fn check_end(&self, listed: &[(String, usize)]) -> Result<()> {
         let sizes = self.footage.iter().map(|footage| footage.bytes.len());
         let expected: Vec<_> = self.persisted.values().cloned().zip(sizes).collect();
-        ensure!(
-            listed == expected,
-            "listed: got {listed:?}, expected {expected:?}"
-        );
+        ensure!(listed == expected, "listed: got {listed:?}, expected {expected:?}");
         Ok(())
     }
 
     /// The numbers of the fragments that asked for a notification.
     pub(super) fn notifications(&self) -> Vec<String> {
-        let tagged = self
-            .persisted
-            .iter()
-            .filter(|(index, _)| self.footage[**index].notifies);
+        let tagged = self.persisted.iter().filter(|(index, _)| self.footage[**index].notifies);
         tagged.map(|(_, number)| number.clone()).collect()
     }
 }

@@ -32,9 +32,7 @@ use ledger::Ledger;
 /// The service. Its workload checks the rules itself, because media is not in the history.
 pub(super) const VIDEO: Service = Service {
     name: "video",
-    wire: Wire::Posts {
-        authorization: AUTHORIZATION,
-    },
+    wire: Wire::Posts { authorization: AUTHORIZATION },
     workloads: &[&CAMERAS],
     judge: |_, _| Vec::new(),
     tell: |_, _, _| Lines::new(),
@@ -49,14 +47,8 @@ const CAMERAS: Workload = Workload {
 };
 
 /// The rules of SQS and SNS know no messages from streams, so these calls are recorded as video's.
-const QUEUES: Service = Service {
-    wire: SQS.wire,
-    ..VIDEO
-};
-const TOPICS: Service = Service {
-    wire: SNS.wire,
-    ..VIDEO
-};
+const QUEUES: Service = Service { wire: SQS.wire, ..VIDEO };
+const TOPICS: Service = Service { wire: SNS.wire, ..VIDEO };
 
 const AUTHORIZATION: &str = "AWS4-HMAC-SHA256 \
     Credential=test/20260101/us-east-1/kinesisvideo/aws4_request, SignedHeaders=host, Signature=0";
@@ -87,21 +79,13 @@ async fn run(context: Context) -> Result<()> {
     context.phase("waits for notifications");
     let expected = ledger.notifications();
     let received = receive(&context, &queue, expected.len()).await?;
-    ensure!(
-        received == expected,
-        "notified once: got {received:?}, expected {expected:?}"
-    );
+    ensure!(received == expected, "notified once: got {received:?}, expected {expected:?}");
     Ok(())
 }
 
 async fn create(context: &Context) -> Result<()> {
     let key = context.setting.kms_keys.then_some("alias/aws/kinesisvideo");
-    match call(
-        context,
-        "CreateStream",
-        json!({"DataRetentionInHours": 24, "KmsKeyId": key}),
-    )
-    .await
+    match call(context, "CreateStream", json!({"DataRetentionInHours": 24, "KmsKeyId": key})).await
     {
         Err(error) if error.to_string().contains("already exists") => Ok(()),
         other => other.map(drop),
@@ -165,10 +149,8 @@ async fn open(
     body: UnsyncBoxBody<Bytes, std::convert::Infallible>,
 ) -> Result<Option<Transfer>> {
     let node = names::node(rng.range(1..context.setting.nodes + 1));
-    let request = request
-        .header("host", &node)
-        .header("authorization", AUTHORIZATION)
-        .body(body)?;
+    let request =
+        request.header("host", &node).header("authorization", AUTHORIZATION).body(body)?;
     let (path, mut tasks) = (request.uri().clone(), JoinSet::new());
     let response = timeout(PATIENCE, async {
         let stream = TokioIo::new(TcpStream::connect((&*node, API_PORT)).await?);
@@ -184,8 +166,5 @@ async fn open(
     let code = format!("{:?}", head.headers.get("x-amzn-errortype"));
     let is_rejected = head.status.is_client_error() && !code.contains("ClientLimitExceeded");
     ensure!(!is_rejected, "{path} was rejected with {code}");
-    Ok(head.status.is_success().then_some(Transfer {
-        body,
-        _connection: tasks,
-    }))
+    Ok(head.status.is_success().then_some(Transfer { body, _connection: tasks }))
 }

@@ -49,15 +49,9 @@ pub(super) async fn follow(
         }
         if !buffer.is_empty() {
             let tags = find(&buffer, ebml::SEGMENT).and_then(|mut rest| take_tags(&mut rest));
-            let is_outage = tags
-                .as_ref()
-                .and_then(|tags| tags.get("ERROR_ID"))
-                .is_some_and(|id| id == "5000");
-            ensure!(
-                is_outage,
-                "whole: GetMedia ended with {} odd bytes: {tags:?}",
-                buffer.len()
-            );
+            let is_outage =
+                tags.as_ref().and_then(|tags| tags.get("ERROR_ID")).is_some_and(|id| id == "5000");
+            ensure!(is_outage, "whole: GetMedia ended with {} odd bytes: {tags:?}", buffer.len());
             continue;
         }
         ledger.borrow().check_caught_up(acknowledged)?;
@@ -75,17 +69,11 @@ fn take_fragment(buffer: &mut Vec<u8>, ledger: &mut Ledger) -> Option<Result<Str
     let index = (ebml::uint(timecode)? / FRAGMENT_MS) as usize;
     let sent = &ledger.footage.get(index)?.bytes;
     if rest.split_off(..sent.len())? != &sent[..] {
-        return Some(Err(anyhow::anyhow!(
-            "whole: fragment {index} was read with other bytes"
-        )));
+        return Some(Err(anyhow::anyhow!("whole: fragment {index} was read with other bytes")));
     }
     let token = take_tags(&mut rest)?.remove("CONTINUATION_TOKEN");
     *buffer = rest.to_vec();
-    Some(
-        ledger
-            .read(index, &number)
-            .and(token.context("whole: no token follows a fragment")),
-    )
+    Some(ledger.read(index, &number).and(token.context("whole: no token follows a fragment")))
 }
 
 /// Removes an element of tags. Their names lose AWS's prefix.

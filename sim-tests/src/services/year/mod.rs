@@ -46,10 +46,7 @@ const TIMEOUT: Duration = Duration::from_secs(120);
 const SLACK_BYTES: usize = 12 << 10;
 
 async fn run(context: Context) -> Result<()> {
-    let world = context
-        .client
-        .tiering()
-        .context("this workload needs the simulation")?;
+    let world = context.client.tiering().context("this workload needs the simulation")?;
     let create = |name| Stream::create(&context, world, name);
     let streams: [Stream; 2] = try_join(create("kept"), create("deleted")).await?.into();
     live(&context, world, &streams).await?;
@@ -59,29 +56,18 @@ async fn run(context: Context) -> Result<()> {
     world.step_clocks(3 * DAY);
     eventually(|| {
         let bytes = world.payload_bytes();
-        let are_empty = bytes
-            .iter()
-            .all(|bytes| *bytes as usize <= streams.len() * SLACK_BYTES);
-        ensure!(
-            are_empty,
-            "left the disks: the nodes keep {bytes:?} bytes of old blocks"
-        );
+        let are_empty = bytes.iter().all(|bytes| *bytes as usize <= streams.len() * SLACK_BYTES);
+        ensure!(are_empty, "left the disks: the nodes keep {bytes:?} bytes of old blocks");
         let stored: usize = world.bucket.sizes().values().sum();
         let needed: usize = streams.iter().map(|s| s.unexpired_bytes() + SLACK_BYTES).sum();
-        ensure!(
-            stored <= needed,
-            "cleaned: the bucket has {stored} bytes, but needs {needed}"
-        );
+        ensure!(stored <= needed, "cleaned: the bucket has {stored} bytes, but needs {needed}");
         Ok(())
     })
     .await?;
     context.phase("replays");
     let replays = timeout(TIMEOUT, try_join_all(streams.iter().map(Stream::replay))).await;
     replays.context("replayed: unexpired records cannot be read")??;
-    ensure!(
-        !world.bucket.sizes().is_empty(),
-        "left the disks: the bucket is empty"
-    );
+    ensure!(!world.bucket.sizes().is_empty(), "left the disks: the bucket is empty");
 
     context.phase("waits for an empty bucket");
     let [kept, deleted] = &streams;
@@ -123,19 +109,13 @@ async fn live(context: &Context, world: &Tiering, streams: &[Stream<'_>]) -> Res
     let reads = streams.iter().map(|stream| async move {
         let mut rng = context.rng.child(&format!("{} reads", stream.name));
         while writers.get() > 0 {
-            let from = if rng.percent(30) {
-                0
-            } else {
-                rng.below(stream.len())
-            };
+            let from = if rng.percent(30) { 0 } else { rng.below(stream.len()) };
             stream.read(from, 1 + rng.below(40)).await?;
             pause(&mut rng, 1_000).await;
         }
         anyhow::Ok(())
     });
-    try_join3(clock, try_join_all(puts), try_join_all(reads))
-        .await
-        .map(drop)
+    try_join3(clock, try_join_all(puts), try_join_all(reads)).await.map(drop)
 }
 
 /// Waits for a check to pass. It makes no call, so parked groups must wake by themselves.

@@ -36,12 +36,7 @@ impl<'a> Stream<'a> {
         world: &'a Tiering,
         name: &'static str,
     ) -> Result<Stream<'a>> {
-        let stream = Stream {
-            name,
-            context,
-            world,
-            records: RefCell::default(),
-        };
+        let stream = Stream { name, context, world, records: RefCell::default() };
         let create = json!({"StreamName": name, "ShardCount": 1});
         stream.change("CreateStream", create, "ResourceInUse").await?;
         let hours = json!({"StreamName": name, "RetentionPeriodHours": RETENTION.as_secs() / 3600});
@@ -51,12 +46,7 @@ impl<'a> Stream<'a> {
     }
 
     pub(super) async fn delete(&self) -> Result<()> {
-        self.change(
-            "DeleteStream",
-            json!({"StreamName": self.name}),
-            "ResourceNotFound",
-        )
-        .await
+        self.change("DeleteStream", json!({"StreamName": self.name}), "ResourceNotFound").await
     }
 
     pub(super) fn len(&self) -> usize {
@@ -118,26 +108,16 @@ impl<'a> Stream<'a> {
             return Ok(from);
         };
         let latest = from.max(self.expired_at(self.world.time() + CLOCK_SLACK));
-        let records = reply["Records"]
-            .as_array()
-            .context("a reply has no list of records")?;
+        let records = reply["Records"].as_array().context("a reply has no list of records")?;
         let first = match records.first() {
             Some(record) => text(&record["PartitionKey"]).parse()?,
             None => acknowledged,
         };
-        ensure!(
-            first >= earliest,
-            "expired: {name} returns record {first} before {earliest}"
-        );
-        ensure!(
-            first <= latest,
-            "replayed: {name} skips the records {latest}..{first}"
-        );
+        ensure!(first >= earliest, "expired: {name} returns record {first} before {earliest}");
+        ensure!(first <= latest, "replayed: {name} skips the records {latest}..{first}");
         for (number, record) in (first..).zip(records) {
             let known = self.records.borrow();
-            let is_placed = known
-                .get(number)
-                .is_none_or(|put| put.0 == record["SequenceNumber"]);
+            let is_placed = known.get(number).is_none_or(|put| put.0 == record["SequenceNumber"]);
             let is_same = is_placed && record["Data"] == self.data(number);
             ensure!(is_same, "replayed: {name} returns {record} as record {number}");
         }
@@ -146,9 +126,7 @@ impl<'a> Stream<'a> {
 
     /// The number of records that have expired at a time.
     fn expired_at(&self, time: Duration) -> usize {
-        self.records
-            .borrow()
-            .partition_point(|(_, arrived)| *arrived + RETENTION <= time)
+        self.records.borrow().partition_point(|(_, arrived)| *arrived + RETENTION <= time)
     }
 
     /// 384 bytes, in Base64 as it stands.
@@ -168,16 +146,9 @@ impl<'a> Stream<'a> {
         }
         let mut input = done(self.context, &TIERED, "GetShardIterator", start).await?;
         input["Limit"] = limit.into();
-        let request = Request {
-            service: &TIERED,
-            label: self.name,
-            operation: "GetRecords",
-            input,
-        };
-        let manner = Manner {
-            attempts: 2,
-            ..Manner::PATIENT
-        };
+        let request =
+            Request { service: &TIERED, label: self.name, operation: "GetRecords", input };
+        let manner = Manner { attempts: 2, ..Manner::PATIENT };
         match self.context.client.call_so(manner, request).await {
             Outcome::Done(reply) => Ok(Some(reply)),
             Outcome::Rejected(error) if !text(&error["__type"]).contains("ExpiredIterator") => {

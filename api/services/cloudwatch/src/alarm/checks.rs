@@ -31,9 +31,7 @@ pub enum Action<'a> {
 impl Action<'_> {
     /// The action with this ARN, if it is supported.
     pub fn parse(text: &str) -> Option<Action<'_>> {
-        let Arn {
-            service, resource, ..
-        } = Arn::parse(text)?;
+        let Arn { service, resource, .. } = Arn::parse(text)?;
         match service {
             "sns" if !resource.ends_with(".fifo") => Some(Action::Topic(text)),
             "lambda" if resource.starts_with("function:") => Some(Action::Function(text)),
@@ -66,9 +64,8 @@ impl Alarm {
 
     /// Like [`Alarm::metric`], for a composite alarm. Its children are not looked up.
     pub fn composite(arn: String, input: PutCompositeAlarmInput) -> Result<Alarm, ApiError> {
-        let period = input
-            .actions_suppressor_wait_period
-            .or(input.actions_suppressor_extension_period);
+        let period =
+            input.actions_suppressor_wait_period.or(input.actions_suppressor_extension_period);
         unsupported(&[(
             "ActionsSuppressor",
             input.actions_suppressor.is_some() || period.is_some(),
@@ -115,10 +112,7 @@ impl Alarm {
         let metric_stat = MetricStat {
             metric,
             period: required(config.period, "Period")?,
-            stat: required(
-                simple.xor(extended),
-                "Exactly one of Statistic and ExtendedStatistic",
-            )?,
+            stat: required(simple.xor(extended), "Exactly one of Statistic and ExtendedStatistic")?,
             unit: config.unit,
         };
         Plan::for_alarm(&[MetricDataQuery {
@@ -170,17 +164,12 @@ impl Alarm {
             due_ms: 0,
             held_at: None,
         };
-        alarm
-            .all_actions()
-            .try_for_each(|action| alarm.check_action(action))?;
+        alarm.all_actions().try_for_each(|action| alarm.check_action(action))?;
         Ok(alarm)
     }
 
     fn check_action(&self, action: &str) -> Result<(), ApiError> {
-        let problem = match (
-            Action::parse(action),
-            Arn::parse(action).zip(Arn::parse(&self.arn)),
-        ) {
+        let problem = match (Action::parse(action), Arn::parse(action).zip(Arn::parse(&self.arn))) {
             (None, _) => "is neither a standard SNS topic, a function nor a scaling policy",
             (_, Some((to, own))) if to.region != own.region => "is in another region",
             (Some(Action::Policy(_)), Some((to, own))) if to.account != own.account => {
@@ -195,10 +184,7 @@ impl Alarm {
     fn check_condition(&self, period_seconds: u64) -> Result<(), ApiError> {
         let config = &self.config;
         let periods = required(config.evaluation_periods, "EvaluationPeriods")?;
-        required(
-            config.threshold.filter(|value| value.is_finite()),
-            "A finite Threshold",
-        )?;
+        required(config.threshold.filter(|value| value.is_finite()), "A finite Threshold")?;
         required(config.comparison_operator, "ComparisonOperator")?;
         unsupported(&[("Anomaly detection", self.comparison().is_none())])?;
         ensure(
@@ -220,10 +206,7 @@ impl Alarm {
             "DatapointsToAlarm must be less than or equal to EvaluationPeriods.",
         )?;
         ensure(
-            matches!(
-                self.missing_data(),
-                "missing" | "ignore" | "breaching" | "notBreaching"
-            ),
+            matches!(self.missing_data(), "missing" | "ignore" | "breaching" | "notBreaching"),
             "TreatMissingData must be breaching, notBreaching, ignore or missing.",
         )?;
         let low_samples = config.evaluate_low_sample_count_percentile.as_deref();
@@ -243,18 +226,12 @@ impl Alarm {
 /// `InvalidParameterValue` for a reserved or repeated key, or for more than 50 tags in all.
 pub fn checked_tags(mut all: Tags, added: &[Tag]) -> Result<Tags, ApiError> {
     const RULES: tags::Pass = &[
-        (tags::Rule::DistinctKeys, |_| {
-            invalid("Tags", "with a repeated key")
-        }),
-        (tags::Rule::NoReservedPrefixInAnyCase, |at| {
-            invalid("Tags.Key", at.key)
-        }),
+        (tags::Rule::DistinctKeys, |_| invalid("Tags", "with a repeated key")),
+        (tags::Rule::NoReservedPrefixInAnyCase, |at| invalid("Tags.Key", at.key)),
     ];
     let added = added.iter().map(|tag| (tag.key.clone(), tag.value.clone()));
     all.extend(tags::check(&[RULES], added, "")?);
-    (all.len() <= TAGS_MAX)
-        .then_some(all)
-        .ok_or_else(|| too_many("Tags", TAGS_MAX))
+    (all.len() <= TAGS_MAX).then_some(all).ok_or_else(|| too_many("Tags", TAGS_MAX))
 }
 
 fn ensure(holds: bool, message: &str) -> Result<(), ApiError> {
@@ -267,7 +244,5 @@ fn required<T>(value: Option<T>, what: &str) -> Result<T, ApiError> {
 
 fn unsupported(options: &[(&str, bool)]) -> Result<(), ApiError> {
     let given = options.iter().find(|(_, is_given)| *is_given);
-    given.map_or(Ok(()), |(name, _)| {
-        Err(validation(format!("{name} is not supported.")))
-    })
+    given.map_or(Ok(()), |(name, _)| Err(validation(format!("{name} is not supported."))))
 }

@@ -12,9 +12,7 @@ impl Alarm {
     pub fn matches(&self, input: &DescribeAlarmsInput) -> bool {
         let has_action = |prefix| self.all_actions().any(|action| action.starts_with(prefix));
         self.alarm_type().is_among(input.alarm_types.as_deref())
-            && self
-                .name()
-                .starts_with(input.alarm_name_prefix.as_deref().unwrap_or_default())
+            && self.name().starts_with(input.alarm_name_prefix.as_deref().unwrap_or_default())
             && input.state_value.is_none_or(|state| state == self.status.value)
             && input.action_prefix.as_deref().is_none_or(has_action)
     }

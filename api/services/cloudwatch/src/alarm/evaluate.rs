@@ -94,38 +94,24 @@ impl Alarm {
         }
         let reason = match value {
             StateValue::InsufficientData => {
-                format!(
-                    "Insufficient Data: {} unknown.",
-                    were(self.periods(), "datapoint")
-                )
+                format!("Insufficient Data: {} unknown.", were(self.periods(), "datapoint"))
             }
-            _ => format!(
-                "Threshold Crossed: {}.",
-                self.crossing(value == StateValue::Alarm, points)
-            ),
+            _ => {
+                format!("Threshold Crossed: {}.", self.crossing(value == StateValue::Alarm, points))
+            }
         };
-        Status {
-            value,
-            reason,
-            data: Some(data.to_string()),
-        }
+        Status { value, reason, data: Some(data.to_string()) }
     }
 
     fn crossing(&self, is_alarm: bool, points: &[Point]) -> String {
         let (periods, needed) = (self.periods(), self.breaches_needed());
         let (needed, not, transition, treatment) = match is_alarm {
             true => (needed, "", "OK -> ALARM", ("breaching", "Breaching")),
-            false => (
-                periods - needed + 1,
-                "not ",
-                "ALARM -> OK",
-                ("notBreaching", "NonBreaching"),
-            ),
+            false => {
+                (periods - needed + 1, "not ", "ALARM -> OK", ("notBreaching", "NonBreaching"))
+            }
         };
-        let causes = points
-            .iter()
-            .rev()
-            .filter(|point| self.is_breach(point) == is_alarm);
+        let causes = points.iter().rev().filter(|point| self.is_breach(point) == is_alarm);
         let count = causes.clone().count();
         if count < needed && self.missing_data() == treatment.0 {
             return format!(
@@ -181,11 +167,7 @@ impl Alarm {
 
     /// The interval of evaluations, and how long each waits for the last samples of its window.
     fn cadence_seconds(&self) -> (u64, u64) {
-        if self.period_seconds() < 60 {
-            (10, 3)
-        } else {
-            (60, 13)
-        }
+        if self.period_seconds() < 60 { (10, 3) } else { (60, 13) }
     }
 
     fn periods(&self) -> usize {
@@ -193,9 +175,7 @@ impl Alarm {
     }
 
     fn breaches_needed(&self) -> usize {
-        self.config
-            .datapoints_to_alarm
-            .map_or(self.periods(), |needed| needed as usize)
+        self.config.datapoints_to_alarm.map_or(self.periods(), |needed| needed as usize)
     }
 
     fn is_breach(&self, point: &Point) -> bool {
@@ -208,10 +188,7 @@ impl Alarm {
         self.config.evaluate_low_sample_count_percentile.as_deref() == Some("ignore")
             && self.percentile().is_some_and(|percentile| {
                 let beyond = percentile.min(100.0 - percentile);
-                beyond > 0.0
-                    && points
-                        .iter()
-                        .any(|point| point.samples < (1000.0 / beyond).round())
+                beyond > 0.0 && points.iter().any(|point| point.samples < (1000.0 / beyond).round())
             })
     }
 }

@@ -53,14 +53,7 @@ impl Alarm {
 }
 
 fn state(status: &Status, since_ms: u64) -> Value {
-    let (
-        Status {
-            value,
-            reason,
-            data,
-        },
-        time,
-    ) = (status, iso_time(since_ms));
+    let (Status { value, reason, data }, time) = (status, iso_time(since_ms));
     json!({"value": value, "reason": reason, "reasonData": data, "timestamp": time})
 }
 
@@ -84,11 +77,7 @@ fn query(query: &MetricDataQuery) -> Value {
 }
 
 fn by_name(dimensions: Option<&[Dimension]>) -> Map<String, Value> {
-    dimensions
-        .into_iter()
-        .flatten()
-        .map(|one| (one.name.clone(), json!(one.value)))
-        .collect()
+    dimensions.into_iter().flatten().map(|one| (one.name.clone(), json!(one.value))).collect()
 }
 
 fn remove_nulls(value: &mut Value) {

@@ -25,13 +25,7 @@ impl HistoryEntry {
     pub fn configuration(alarm: &Alarm, change: &str, at_ms: u64) -> HistoryEntry {
         let summary = format!("Alarm \"{}\" {}d", alarm.name(), change.to_lowercase());
         let data = json!({"version": "1.0", "type": change});
-        HistoryEntry::new(
-            alarm,
-            HistoryItemType::ConfigurationUpdate,
-            at_ms,
-            &summary,
-            &data,
-        )
+        HistoryEntry::new(alarm, HistoryItemType::ConfigurationUpdate, at_ms, &summary, &data)
     }
 
     /// The change from `old` to the alarm's current state.
@@ -45,13 +39,7 @@ impl HistoryEntry {
             shown
         });
         let data = json!({"version": "1.0", "oldState": old, "newState": new});
-        HistoryEntry::new(
-            alarm,
-            HistoryItemType::StateUpdate,
-            alarm.changed_ms,
-            &summary,
-            &data,
-        )
+        HistoryEntry::new(alarm, HistoryItemType::StateUpdate, alarm.changed_ms, &summary, &data)
     }
 
     /// The outcome of the action `arn`.
@@ -69,9 +57,7 @@ impl HistoryEntry {
         let time = Timestamp::from_millis(self.at_ms)?;
         let is_wanted = self.alarm_type.is_among(input.alarm_types.as_deref())
             && input.alarm_name.as_ref().is_none_or(|name| *name == self.name)
-            && input
-                .history_item_type
-                .is_none_or(|wanted| wanted == self.item_type)
+            && input.history_item_type.is_none_or(|wanted| wanted == self.item_type)
             && input.start_date.is_none_or(|start| start <= time)
             && input.end_date.is_none_or(|end| time <= end)
             && input.alarm_contributor_id.is_none();

@@ -61,10 +61,7 @@ impl Alarm {
             body["AlarmConfigurationUpdatedTimestamp"] = iso_time(self.configured_ms).into();
             body["Trigger"] = self.trigger();
         }
-        (
-            format!("{}: \"{}\" in {region}", self.status.value, self.name()),
-            body.to_string(),
-        )
+        (format!("{}: \"{}\" in {region}", self.status.value, self.name()), body.to_string())
     }
 
     fn trigger(&self) -> Value {
@@ -122,6 +119,5 @@ fn query(query: &MetricDataQuery) -> Value {
 
 fn dimensions(all: Option<&[Dimension]>) -> Value {
     let all = all.into_iter().flatten();
-    all.map(|one| json!({"name": one.name, "value": one.value}))
-        .collect()
+    all.map(|one| json!({"name": one.name, "value": one.value})).collect()
 }

@@ -47,9 +47,9 @@ impl Rule {
         let Parser { rest, children, .. } = parser;
         match root {
             Some(root) if children.len() <= CHILDREN_MAX => Ok(Rule { children, root }),
-            Some(_) => Err(validation(format!(
-                "AlarmRule can name at most {CHILDREN_MAX} alarms."
-            ))),
+            Some(_) => {
+                Err(validation(format!("AlarmRule can name at most {CHILDREN_MAX} alarms.")))
+            }
             None => Err(validation(format!(
                 "AlarmRule has invalid or unsupported syntax at position {}.",
                 text.len() - rest.len()
@@ -60,11 +60,7 @@ impl Rule {
     /// The new state of `alarm`, if its children call for another one. A child that is absent has
     /// insufficient data.
     pub fn decide(&self, alarm: &Alarm, children: &[&Alarm]) -> Option<Status> {
-        let value = if self.root.holds(children) {
-            StateValue::Alarm
-        } else {
-            StateValue::Ok
-        };
+        let value = if self.root.holds(children) { StateValue::Alarm } else { StateValue::Ok };
         let changes = children.iter().map(|child| child.changes).sum();
         if value == alarm.status.value || alarm.held_at == Some(changes) {
             return None;
@@ -77,10 +73,7 @@ impl Rule {
             }
             None => {
                 let event = if alarm.changes == 0 { "created" } else { "updated" };
-                format!(
-                    "{} was {event} and its alarm rule evaluates to {value}",
-                    alarm.arn
-                )
+                format!("{} was {event} and its alarm rule evaluates to {value}", alarm.arn)
             }
         };
         let cause = cause.map(|child| {
@@ -88,11 +81,7 @@ impl Rule {
             json!({"arn": child.arn, "state": {"value": value, "timestamp": time}})
         });
         let data = Some(json!({"triggeringAlarms": cause.as_slice()}).to_string());
-        Some(Status {
-            value,
-            reason,
-            data,
-        })
+        Some(Status { value, reason, data })
     }
 }
 
@@ -174,10 +163,7 @@ impl Parser<'_> {
     fn takes(&mut self, token: &str) -> bool {
         self.rest = self.rest.trim_start();
         let is_word = |text: &str| text.starts_with(char::is_alphanumeric);
-        let rest = self
-            .rest
-            .strip_prefix(token)
-            .filter(|rest| !(is_word(token) && is_word(rest)));
+        let rest = self.rest.strip_prefix(token).filter(|rest| !(is_word(token) && is_word(rest)));
         self.rest = rest.unwrap_or(self.rest);
         rest.is_some()
     }

@@ -12,10 +12,7 @@ fn alarm(changes: Value) -> Alarm {
         "AlarmName": "a", "Namespace": "n", "MetricName": "m", "Statistic": "Sum", "Period": 60,
         "EvaluationPeriods": 3, "Threshold": 21, "ComparisonOperator": "GreaterThanThreshold",
     });
-    config
-        .as_object_mut()
-        .unwrap()
-        .extend(changes.as_object().unwrap().clone());
+    config.as_object_mut().unwrap().extend(changes.as_object().unwrap().clone());
     Alarm::metric(ARN.to_owned(), stored_config(config).unwrap()).unwrap()
 }
 
@@ -28,11 +25,7 @@ fn points(alarm: &Alarm, row: &str) -> Vec<Point> {
         value: if cell == 'X' { 21.5 } else { 21.0 },
         samples: 100.0,
     };
-    times
-        .zip(row.chars())
-        .filter(|(_, cell)| *cell != '-')
-        .map(point)
-        .collect()
+    times.zip(row.chars()).filter(|(_, cell)| *cell != '-').map(point).collect()
 }
 
 #[test]
@@ -55,9 +48,7 @@ fn missing_data_is_treated_as_in_both_tables_of_the_user_guide() {
     for (needed, row, expected) in rows {
         let found = ["missing", "ignore", "breaching", "notBreaching"].map(|treatment| {
             let alarm = alarm(json!({"DatapointsToAlarm": needed, "TreatMissingData": treatment}));
-            alarm
-                .decide(&points(&alarm, row), NOW_MS)
-                .map_or("kept", StateValue::name)
+            alarm.decide(&points(&alarm, row), NOW_MS).map_or("kept", StateValue::name)
         });
         assert_eq!(found, expected, "{needed} of {row}");
     }
@@ -68,9 +59,7 @@ fn reasons_name_the_points_that_decide() {
     let reason = |changes, row| {
         let alarm = alarm(changes);
         let points = points(&alarm, row);
-        alarm
-            .explain(alarm.decide(&points, NOW_MS).unwrap(), &points, NOW_MS)
-            .reason
+        alarm.explain(alarm.decide(&points, NOW_MS).unwrap(), &points, NOW_MS).reason
     };
     assert_eq!(
         reason(json!({"EvaluationPeriods": 1}), "00X"),
@@ -78,10 +67,7 @@ fn reasons_name_the_points_that_decide() {
          (21.0)."
     );
     assert_eq!(
-        reason(
-            json!({"EvaluationPeriods": 2, "TreatMissingData": "breaching"}),
-            "----"
-        ),
+        reason(json!({"EvaluationPeriods": 2, "TreatMissingData": "breaching"}), "----"),
         "Threshold Crossed: no datapoints were received for 2 periods and 2 missing datapoints \
          were treated as [Breaching]."
     );
@@ -90,10 +76,7 @@ fn reasons_name_the_points_that_decide() {
         "Threshold Crossed: 1 out of the last 3 datapoints [21.0 (26/03/21 22:43:00)] was not \
          greater than the threshold (21.0) (minimum 1 datapoint for ALARM -> OK transition)."
     );
-    assert_eq!(
-        reason(json!({}), "-----"),
-        "Insufficient Data: 3 datapoints were unknown."
-    );
+    assert_eq!(reason(json!({}), "-----"), "Insufficient Data: 3 datapoints were unknown.");
 }
 
 #[test]
@@ -109,10 +92,7 @@ fn a_percentile_with_few_samples_can_be_ignored() {
             "Statistic": null, "ExtendedStatistic": statistic,
             "EvaluateLowSampleCountPercentile": treatment,
         }));
-        assert_eq!(
-            alarm.decide(&points(&alarm, "XXXXX"), NOW_MS).is_some(),
-            is_decided
-        );
+        assert_eq!(alarm.decide(&points(&alarm, "XXXXX"), NOW_MS).is_some(), is_decided);
     }
 }
 
@@ -121,10 +101,7 @@ fn the_window_moves_when_the_next_evaluation_is_due() {
     for (period, step) in [(10, 10), (30, 10), (60, 60), (3600, 60)] {
         let alarm = alarm(json!({"Period": period}));
         let (end, due_ms) = (alarm.window(NOW_MS).end, alarm.next_due_ms(NOW_MS));
-        assert_eq!(
-            [due_ms - 1, due_ms].map(|ms| alarm.window(ms).end),
-            [end, end + step]
-        );
+        assert_eq!([due_ms - 1, due_ms].map(|ms| alarm.window(ms).end), [end, end + step]);
     }
 }
 
@@ -137,12 +114,7 @@ fn rules_have_the_usual_precedence_and_a_bounded_depth() {
         Some(status.unwrap().value == StateValue::Alarm)
     };
     let by_arn = format!("ALARM(\"{ARN}\")");
-    for text in [
-        "ALARM( a )",
-        &by_arn,
-        "TRUE OR TRUE AND OK(a)",
-        "INSUFFICIENT_DATA('é )')",
-    ] {
+    for text in ["ALARM( a )", &by_arn, "TRUE OR TRUE AND OK(a)", "INSUFFICIENT_DATA('é )')"] {
         assert_eq!(holds(text), Some(true), "{text}");
     }
     for text in ["NOT FALSE AND OK(a)", "(TRUE OR TRUE)\nAND NOT(ALARM(a))"] {
@@ -150,16 +122,7 @@ fn rules_have_the_usual_precedence_and_a_bounded_depth() {
     }
     let deep = "NOT (".repeat(2000) + "TRUE" + &")".repeat(2000);
     let wide = Vec::from_iter((0..101).map(|child| format!("OK({child})"))).join(" OR ");
-    for text in [
-        "",
-        "ALARM(a",
-        "OK(\"a)",
-        "NOTTRUE",
-        "TRUE AND",
-        "TRUE TRUE",
-        &deep,
-        &wide,
-    ] {
+    for text in ["", "ALARM(a", "OK(\"a)", "NOTTRUE", "TRUE AND", "TRUE TRUE", &deep, &wide] {
         assert_eq!(holds(text), None, "{text}");
     }
 }

@@ -108,11 +108,7 @@ impl Evaluator {
             ("MIN", [value]) => self.reduce(f64::min, value),
             ("SUM", [value]) => self.reduce(|a, b| a + b, value),
             ("AVG", [value]) => {
-                let count = if let Many(all) = value {
-                    all.len()
-                } else {
-                    value.points().len()
-                };
+                let count = if let Many(all) = value { all.len() } else { value.points().len() };
                 let sum = self.call("SUM", operands)?;
                 self.binary(|a, b| a / b, &[sum, Scalar(count as f64)])
             }
@@ -123,9 +119,7 @@ impl Evaluator {
             }),
             ("REMOVE_EMPTY", [value]) => {
                 let all = value.series()?.iter();
-                Ok(Many(
-                    all.filter(|series| !series.points.is_empty()).cloned().collect(),
-                ))
+                Ok(Many(all.filter(|series| !series.points.is_empty()).cloned().collect()))
             }
             ("FILL", [value, filler]) if !matches!(filler, Many(_)) => {
                 self.map(value, |this, series| this.fill(series, filler))
@@ -149,19 +143,11 @@ impl Evaluator {
             let mut points = compute(self, series)?;
             self.charge(points.len(), POINT_BYTES)?;
             points.retain(|point| point.1.is_finite());
-            Ok(Series {
-                points: points.into(),
-                ..series.clone()
-            })
+            Ok(Series { points: points.into(), ..series.clone() })
         };
         match value {
             Value::One(series) => one(series).map(Value::One),
-            _ => value
-                .series()?
-                .iter()
-                .map(one)
-                .collect::<Outcome<_>>()
-                .map(Value::Many),
+            _ => value.series()?.iter().map(one).collect::<Outcome<_>>().map(Value::Many),
         }
     }
 
@@ -176,10 +162,7 @@ impl Evaluator {
         }
         let mut by_time = BTreeMap::new();
         for (time, value) in points {
-            by_time
-                .entry(time)
-                .and_modify(|old| *old = operator(*old, value))
-                .or_insert(value);
+            by_time.entry(time).and_modify(|old| *old = operator(*old, value)).or_insert(value);
         }
         self.charge(by_time.len(), POINT_BYTES)?;
         Ok(Value::One(Series {
@@ -221,16 +204,10 @@ impl Evaluator {
                 true => (time, then.at(time).unwrap_or(0.0)),
                 false => (time, otherwise.at(time).unwrap_or(f64::NAN)),
             };
-            return self.map(condition, |_, series| {
-                Ok(series.points.iter().map(pick).collect())
-            });
+            return self.map(condition, |_, series| Ok(series.points.iter().map(pick).collect()));
         };
         let is_true = condition != 0.0 && condition.is_finite();
-        match if is_true {
-            (then, otherwise)
-        } else {
-            (otherwise, then)
-        } {
+        match if is_true { (then, otherwise) } else { (otherwise, then) } {
             (Value::Scalar(value), other @ Value::One(_)) => self.map(other, |_, series| {
                 Ok(series.points.iter().map(|point| (point.0, *value)).collect())
             }),

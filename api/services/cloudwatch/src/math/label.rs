@@ -35,10 +35,7 @@ pub(super) fn defaults(fetched: &Fetched) -> Vec<Arc<str>> {
     shared.retain(|(name, value)| metrics().all(|one| one.dimensions.get(*name) == Some(value)));
     let labels = metrics().map(|metric| {
         let mut parts = Vec::from_iter(namespaces_differ.then_some(metric.namespace.as_str()));
-        let own = metric
-            .dimensions
-            .iter()
-            .filter(|dimension| !shared.contains(dimension));
+        let own = metric.dimensions.iter().filter(|dimension| !shared.contains(dimension));
         parts.extend(own.map(|(_, value)| value.as_str()));
         if names_differ || parts.is_empty() {
             parts.push(&metric.name);

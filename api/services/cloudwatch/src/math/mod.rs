@@ -57,9 +57,7 @@ impl MetricKey {
         MetricKey {
             namespace: namespace.to_owned(),
             name: name.to_owned(),
-            dimensions: dimensions
-                .map(|one| (one.name.clone(), one.value.clone()))
-                .collect(),
+            dimensions: dimensions.map(|one| (one.name.clone(), one.value.clone())).collect(),
         }
     }
 

@@ -67,13 +67,7 @@ pub(super) fn compile(
     sources: &mut Vec<Source>,
 ) -> Outcome<Vec<Step>> {
     let (text, steps) = (Scanner::new(text), Vec::new());
-    let mut parser = Parser {
-        text,
-        ids,
-        period_seconds,
-        sources,
-        steps,
-    };
+    let mut parser = Parser { text, ids, period_seconds, sources, steps };
     parser.expression(0, 0)?;
     parser.text.expect_end()?;
     Ok(parser.steps)
@@ -92,9 +86,8 @@ impl Parser<'_> {
     fn expression(&mut self, min: u8, depth: usize) -> Outcome<()> {
         let depth = deeper(depth)?;
         self.operand(depth)?;
-        while let Some((_, precedence, operator)) = OPERATORS
-            .iter()
-            .find(|(symbol, own, _)| *own >= min && self.text.eat(symbol))
+        while let Some((_, precedence, operator)) =
+            OPERATORS.iter().find(|(symbol, own, _)| *own >= min && self.text.eat(symbol))
         {
             self.expression(POWER.min(precedence + 1), depth)?;
             self.steps.push(Step::Binary(*operator));
@@ -112,11 +105,7 @@ impl Parser<'_> {
             Step::Binary(|a, b| a - b)
         } else if self.text.eat("[") {
             Step::Array(self.list("]", depth)?)
-        } else if self
-            .text
-            .rest
-            .starts_with(|c: char| c.is_ascii_digit() || c == '.')
-        {
+        } else if self.text.rest.starts_with(|c: char| c.is_ascii_digit() || c == '.') {
             Step::Number(self.number()?)
         } else {
             self.named(depth)?
@@ -178,12 +167,7 @@ impl Parser<'_> {
         };
         self.text.expect(")")?;
         let selector = Selector::Search(Arc::new(search));
-        self.sources.push(Source {
-            selector,
-            stat,
-            period_seconds,
-            unit: None,
-        });
+        self.sources.push(Source { selector, stat, period_seconds, unit: None });
         Ok(Step::Source(self.sources.len() - 1))
     }
 }

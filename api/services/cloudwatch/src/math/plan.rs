@@ -68,15 +68,9 @@ impl Plan {
             }
             queries.push(query);
         }
-        sources
-            .iter()
-            .try_for_each(|source| check_period(source.period_seconds))?;
+        sources.iter().try_for_each(|source| check_period(source.period_seconds))?;
         let order = order(&queries)?.into();
-        let plan = Plan {
-            queries: queries.into(),
-            sources: sources.into(),
-            order,
-        };
+        let plan = Plan { queries: queries.into(), sources: sources.into(), order };
         plan.returned_types()?;
         Ok(plan)
     }
@@ -172,12 +166,7 @@ impl Plan {
             let value = value.and_then(|value| query.labelled(value, evaluator, labels));
             values[index] = value.map_err(|reason| query.error(reason))?;
         }
-        Ok(self
-            .queries
-            .iter()
-            .zip(values)
-            .filter(|(query, _)| query.is_returned)
-            .collect())
+        Ok(self.queries.iter().zip(values).filter(|(query, _)| query.is_returned).collect())
     }
 
     fn run(
@@ -281,14 +270,8 @@ impl Query {
 
 fn source(given: &MetricStat) -> Result<Source, ApiError> {
     let metric = &given.metric;
-    let namespace = metric
-        .namespace
-        .as_ref()
-        .ok_or_else(|| errors::missing("Metric.Namespace"))?;
-    let name = metric
-        .metric_name
-        .as_ref()
-        .ok_or_else(|| errors::missing("Metric.MetricName"))?;
+    let namespace = metric.namespace.as_ref().ok_or_else(|| errors::missing("Metric.Namespace"))?;
+    let name = metric.metric_name.as_ref().ok_or_else(|| errors::missing("Metric.MetricName"))?;
     let key = MetricKey::new(namespace, name, metric.dimensions.as_deref());
     Ok(Source {
         selector: Selector::Metric(Arc::new(key)),
@@ -304,9 +287,7 @@ fn order(queries: &[Query]) -> Result<Vec<usize>, ApiError> {
     let (mut order, mut left): (Vec<_>, Vec<_>) = (0..queries.len()).partition(|at| is_done[*at]);
     while let Some(&first) = left.first() {
         let waits = |step: &Step| matches!(step, Step::Query(other) if !is_done[*other]);
-        let ready = left
-            .iter()
-            .position(|index| !queries[*index].steps.iter().any(waits));
+        let ready = left.iter().position(|index| !queries[*index].steps.iter().any(waits));
         let cycle = || queries[first].error("Its references form a cycle".into());
         let index = left.remove(ready.ok_or_else(cycle)?);
         is_done[index] = true;
@@ -330,7 +311,5 @@ fn source_value(source: &Source, fetched: &Fetched) -> Value {
 }
 
 fn array<'a>(items: impl Iterator<Item = &'a Value>) -> Outcome<Value> {
-    Ok(Value::Many(
-        items.map(Value::series).collect::<Outcome<Vec<_>>>()?.concat(),
-    ))
+    Ok(Value::Many(items.map(Value::series).collect::<Outcome<Vec<_>>>()?.concat()))
 }

@@ -12,9 +12,7 @@ pub(super) struct Scanner<'a> {
 
 impl<'a> Scanner<'a> {
     pub(super) fn new(text: &'a str) -> Scanner<'a> {
-        Scanner {
-            rest: text.trim_start(),
-        }
+        Scanner { rest: text.trim_start() }
     }
 
     /// Consumes `token` if it is next. A keyword does not match the start of a longer word.
@@ -30,10 +28,7 @@ impl<'a> Scanner<'a> {
     }
 
     pub(super) fn expect_end(&self) -> Outcome<()> {
-        self.rest
-            .is_empty()
-            .then_some(())
-            .ok_or_else(|| self.unexpected())
+        self.rest.is_empty().then_some(()).ok_or_else(|| self.unexpected())
     }
 
     /// Consumes one or more characters, as long as they are accepted.
@@ -77,8 +72,6 @@ pub(super) fn is_word(char: char) -> bool {
 pub(super) fn deeper(depth: usize) -> Outcome<usize> {
     match depth < DEPTH_MAX {
         true => Ok(depth + 1),
-        false => Err(format!(
-            "The expression is nested more than {DEPTH_MAX} levels deep"
-        )),
+        false => Err(format!("The expression is nested more than {DEPTH_MAX} levels deep")),
     }
 }

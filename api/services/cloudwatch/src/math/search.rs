@@ -43,11 +43,7 @@ impl Search {
             false => alternatives(text, 0)?,
         };
         text.expect_end()?;
-        Ok(Search {
-            schema,
-            term,
-            bytes: expression.len(),
-        })
+        Ok(Search { schema, term, bytes: expression.len() })
     }
 
     /// Whether the search finds this metric.

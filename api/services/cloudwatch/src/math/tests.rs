@@ -2,16 +2,9 @@ use super::*;
 use crate::{Metric, MetricDataQuery, MetricStat};
 
 /// Five minutes of each metric. `-` is a missing point.
-const METRICS: [(&str, &str); 4] = [
-    ("m1", "8 - 2 0 -"),
-    ("m2", "4 3 0 - -"),
-    ("flag", "1 1 0 0 -"),
-    ("empty", "- - - - -"),
-];
-const WINDOW: Window = Window {
-    start_seconds: 0,
-    end_seconds: 300,
-};
+const METRICS: [(&str, &str); 4] =
+    [("m1", "8 - 2 0 -"), ("m2", "4 3 0 - -"), ("flag", "1 1 0 0 -"), ("empty", "- - - - -")];
+const WINDOW: Window = Window { start_seconds: 0, end_seconds: 300 };
 
 /// The metrics, and the expressions `e0`, `e1` and so on. Only `e0` is returned.
 fn queries(expressions: &str) -> Vec<MetricDataQuery> {
@@ -21,10 +14,7 @@ fn queries(expressions: &str) -> Vec<MetricDataQuery> {
             metric: Metric {
                 namespace: Some("App".into()),
                 metric_name: Some(id.to_uppercase()),
-                dimensions: Some(vec![Dimension {
-                    name: "Queue".into(),
-                    value: "jobs".into(),
-                }]),
+                dimensions: Some(vec![Dimension { name: "Queue".into(), value: "jobs".into() }]),
             },
             period: 60,
             stat: "p99.5".into(),
@@ -33,32 +23,24 @@ fn queries(expressions: &str) -> Vec<MetricDataQuery> {
         return_data: Some(false),
         ..Default::default()
     });
-    let expressions = expressions
-        .split(';')
-        .enumerate()
-        .map(|(at, text)| MetricDataQuery {
-            id: format!("e{at}"),
-            expression: Some(text.into()),
-            return_data: Some(at == 0),
-            ..Default::default()
-        });
+    let expressions = expressions.split(';').enumerate().map(|(at, text)| MetricDataQuery {
+        id: format!("e{at}"),
+        expression: Some(text.into()),
+        return_data: Some(at == 0),
+        ..Default::default()
+    });
     expressions.chain(metrics).collect()
 }
 
 fn outputs(queries: &[MetricDataQuery], window: Window) -> Result<Vec<Output>, String> {
     let plan = Plan::new(queries).map_err(|error| error.message().to_owned())?;
     let data = plan.sources().iter().zip(METRICS).map(|(source, (_, values))| {
-        let Selector::Metric(metric) = &source.selector else {
-            panic!("{source:?}")
-        };
+        let Selector::Metric(metric) = &source.selector else { panic!("{source:?}") };
         let points = (0..).step_by(60).zip(values.split(' '));
         let points = points.filter_map(|(time, value)| Some((time, value.parse().ok()?)));
         vec![(metric.clone(), points.collect())]
     });
-    let labels = LabelContext {
-        offset_seconds: 3600,
-        ..Default::default()
-    };
+    let labels = LabelContext { offset_seconds: 3600, ..Default::default() };
     let outputs = plan.evaluate(window, &Vec::from_iter(data), &labels);
     outputs.map_err(|error| error.message().to_owned())
 }
@@ -89,10 +71,7 @@ fn expressions_have_these_values() {
         ("IF(flag, m1, m2)", "8 0 0 - -"),
         ("IF(flag, 7)", "7 7 - - -"),
         ("IF(flag, m1, 7)", "8 0 7 7 -"),
-        (
-            "[IF(1, m1, m2), IF(0, m1, m2), IF(0, m1)]",
-            "8 - 2 0 - | 4 3 0 - - | - - - - -",
-        ),
+        ("[IF(1, m1, m2), IF(0, m1, m2), IF(0, m1)]", "8 - 2 0 - | 4 3 0 - - | - - - - -"),
         ("FILL([m1, empty], 9)", "8 9 2 0 9 | 9 9 9 9 9"),
         ("FILL(m1, m2)", "8 3 2 0 -"),
         ("FILL(m1, REPEAT)", "8 8 2 0 0"),
@@ -100,26 +79,16 @@ fn expressions_have_these_values() {
         ("SUM(METRICS())", "13 4 2 0 -"),
         ("AVG([m1, m2])", "6 1.5 1 0 -"),
         ("[MIN([m1, m2]), MAX([m1, m2])]", "4 3 0 0 - | 8 3 2 0 -"),
-        (
-            "flag * SUM(m1) + MAX(m2) + MIN(m1 + 1) + AVG(flag)",
-            "15.5 15.5 5.5 5.5 -",
-        ),
+        ("flag * SUM(m1) + MAX(m2) + MIN(m1 + 1) + AVG(flag)", "15.5 15.5 5.5 5.5 -"),
         ("m1 > MAX(empty)", "- - - - -"),
-        (
-            "[ABS(-m1), CEIL(m1 / 3), FLOOR(m1 / 3)]",
-            "8 - 2 0 - | 3 - 1 0 - | 2 - 0 0 -",
-        ),
+        ("[ABS(-m1), CEIL(m1 / 3), FLOOR(m1 / 3)]", "8 - 2 0 - | 3 - 1 0 - | 2 - 0 0 -"),
         ("RATE(m1) * PERIOD(m1)", "- - -3 -2 -"),
         ("24 / REMOVE_EMPTY(METRICS(\"m\"))", "3 - 12 - - | 6 8 - - -"),
         ("e1 + e2;e2 * m1;2", "18 - 6 2 -"),
         (&format!("m1{}", "+1".repeat(1000)), "1008 - 1002 1000 -"),
     ] {
         let all = outputs(&queries(expression), WINDOW).unwrap();
-        assert_eq!(
-            Vec::from_iter(all.iter().map(shown)).join(" | "),
-            expected,
-            "{expression}"
-        );
+        assert_eq!(Vec::from_iter(all.iter().map(shown)).join(" | "), expected, "{expression}");
     }
 }
 
@@ -155,15 +124,8 @@ fn bad_expressions_are_rejected_before_any_read() {
 
 #[test]
 fn an_endless_range_is_not_filled() {
-    let window = Window {
-        end_seconds: u64::MAX,
-        ..WINDOW
-    };
-    assert!(
-        outputs(&queries("FILL(m1, 0)"), window)
-            .unwrap_err()
-            .contains("Too many")
-    );
+    let window = Window { end_seconds: u64::MAX, ..WINDOW };
+    assert!(outputs(&queries("FILL(m1, 0)"), window).unwrap_err().contains("Too many"));
 }
 
 #[test]
@@ -173,12 +135,7 @@ fn an_alarm_watches_one_series_of_one_period() {
         change(&mut queries);
         Plan::for_alarm(&queries).unwrap_err().message().to_owned()
     };
-    assert_eq!(
-        Plan::for_alarm(&queries("SUM(METRICS())"))
-            .unwrap()
-            .period_seconds(),
-        60
-    );
+    assert_eq!(Plan::for_alarm(&queries("SUM(METRICS())")).unwrap().period_seconds(), 60);
     assert!(reason("METRICS('m1')", |_| ()).contains("single time series"));
     assert!(reason("SUM(SEARCH('a', 'Sum', 60))", |_| ()).contains("SEARCH"));
     assert!(reason("m1", |all| all[1].return_data = None).contains("Exactly one"));
@@ -194,29 +151,14 @@ fn labels_have_defaults_and_placeholders() {
         ("[m1, m2] * 2", "", "M1 | M2"),
         ("[m1, m2]", "Jobs:", "Jobs: M1 | Jobs: M2"),
         ("[m1, empty]", "${LABEL}=${MAX}", "M1=8 | EMPTY="),
-        (
-            "flag",
-            "${SUM} ${AVG} ${MIN} ${FIRST} ${LAST} ${DATAPOINT_COUNT}",
-            "2 0.5 0 1 0 4",
-        ),
-        (
-            "m1",
-            "${PROP('Namespace')} ${PROP('MetricName')} ${PROP('Dim.Queue')}",
-            "App M1 jobs",
-        ),
-        (
-            "m1",
-            "${PROP('Stat')} ${PROP('Period')} ${OTHER} ${",
-            "p99.5 60 ${OTHER} ${",
-        ),
+        ("flag", "${SUM} ${AVG} ${MIN} ${FIRST} ${LAST} ${DATAPOINT_COUNT}", "2 0.5 0 1 0 4"),
+        ("m1", "${PROP('Namespace')} ${PROP('MetricName')} ${PROP('Dim.Queue')}", "App M1 jobs"),
+        ("m1", "${PROP('Stat')} ${PROP('Period')} ${OTHER} ${", "p99.5 60 ${OTHER} ${"),
         ("m1", "${MIN_TIME}", "1970-01-01 01:03:00"),
     ] {
         let mut queries = queries(expression);
         queries[0].label = Some(template.into());
-        let labels = outputs(&queries, WINDOW)
-            .unwrap()
-            .into_iter()
-            .map(|output| output.label);
+        let labels = outputs(&queries, WINDOW).unwrap().into_iter().map(|output| output.label);
         assert_eq!(Vec::from_iter(labels).join(" | "), expected);
     }
 }
@@ -224,9 +166,7 @@ fn labels_have_defaults_and_placeholders() {
 #[test]
 fn searches_match_schemas_tokens_and_exact_names() {
     let mut metric = MetricKey::new("AWS/SQS", "DLQMessageAge2", None);
-    metric
-        .dimensions
-        .insert("QueueName".into(), "eu-jobs (\"a\")".into());
+    metric.dimensions.insert("QueueName".into(), "eu-jobs (\"a\")".into());
     for (text, is_match) in [
         ("{AWS/SQS,QueueName}", true),
         ("{AWS/SQS}", false),
@@ -245,9 +185,6 @@ fn searches_match_schemas_tokens_and_exact_names() {
     ] {
         let search = Search::parse(text).unwrap();
         assert_eq!(search.matches(&metric), is_match, "{text}");
-        assert!(
-            search.metric_name().is_none_or(|name| name == metric.name),
-            "{text}"
-        );
+        assert!(search.metric_name().is_none_or(|name| name == metric.name), "{text}");
     }
 }

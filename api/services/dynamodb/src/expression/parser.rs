@@ -17,9 +17,7 @@ const DEPTH_MAX: usize = 32;
 const TOKEN_BYTES: usize = 64;
 
 /// Keywords, which cannot be used as names.
-const KEYWORDS: [&str; 9] = [
-    "AND", "OR", "NOT", "BETWEEN", "IN", "SET", "REMOVE", "ADD", "DELETE",
-];
+const KEYWORDS: [&str; 9] = ["AND", "OR", "NOT", "BETWEEN", "IN", "SET", "REMOVE", "ADD", "DELETE"];
 
 /// The state of parsing one expression.
 pub(super) struct Parser<'a> {
@@ -40,14 +38,7 @@ impl<'a> Parser<'a> {
         placeholders: &'a mut Placeholders,
         read: impl FnOnce(&mut Parser<'a>) -> Result<T, ApiError>,
     ) -> Result<T, ApiError> {
-        let mut parser = Parser {
-            member,
-            text,
-            tokens: Vec::new(),
-            at: 0,
-            depth: 0,
-            placeholders,
-        };
+        let mut parser = Parser { member, text, tokens: Vec::new(), at: 0, depth: 0, placeholders };
         if text.len() > BYTES_MAX {
             return Err(parser.wrong("Expression size has exceeded the maximum allowed size;"));
         }
@@ -74,10 +65,7 @@ impl<'a> Parser<'a> {
         let first = self.tokens[self.at.saturating_sub(1)].start;
         let end = self.tokens.get(self.at + 2).unwrap_or(&self.tokens[last]).start;
         let near = self.text[first..end].trim_end();
-        self.wrong(format!(
-            "Syntax error; token: \"{}\", near: \"{near}\"",
-            self.peek().text
-        ))
+        self.wrong(format!("Syntax error; token: \"{}\", near: \"{near}\"", self.peek().text))
     }
 
     pub(super) fn peek(&self) -> Token<'a> {

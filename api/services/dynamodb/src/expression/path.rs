@@ -29,10 +29,7 @@ pub(crate) struct MissingParent;
 impl Path {
     /// The attribute of this name.
     pub(crate) fn attribute(name: &str) -> Path {
-        Path {
-            root: name.to_owned(),
-            steps: Vec::new(),
-        }
+        Path { root: name.to_owned(), steps: Vec::new() }
     }
 
     /// The value there, if there is one.

@@ -24,16 +24,8 @@ impl Placeholders {
         has_expressions: bool,
     ) -> Result<Placeholders, ApiError> {
         for (member, is_there, is_empty) in [
-            (
-                "Names",
-                names.is_some(),
-                names.as_ref().is_some_and(BTreeMap::is_empty),
-            ),
-            (
-                "Values",
-                values.is_some(),
-                values.as_ref().is_some_and(BTreeMap::is_empty),
-            ),
+            ("Names", names.is_some(), names.as_ref().is_some_and(BTreeMap::is_empty)),
+            ("Values", values.is_some(), values.as_ref().is_some_and(BTreeMap::is_empty)),
         ] {
             if is_there && !has_expressions {
                 return Err(invalid(format!(

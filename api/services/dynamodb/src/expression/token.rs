@@ -40,9 +40,8 @@ impl Token<'_> {
 }
 
 /// Longer ones first.
-const SYMBOLS: [&str; 14] = [
-    "<>", "<=", ">=", "<", ">", "=", "(", ")", "[", "]", ",", ".", "+", "-",
-];
+const SYMBOLS: [&str; 14] =
+    ["<>", "<=", ">=", "<", ">", "=", "(", ")", "[", "]", ",", ".", "+", "-"];
 
 /// All tokens, including the end marker.
 pub(super) fn tokens(text: &str) -> Vec<Token<'_>> {
@@ -51,18 +50,10 @@ pub(super) fn tokens(text: &str) -> Vec<Token<'_>> {
         let (kind, len) = first(rest);
         let start = text.len() - rest.len();
         let (word, behind) = rest.split_at(len);
-        found.push(Token {
-            kind,
-            text: word,
-            start,
-        });
+        found.push(Token { kind, text: word, start });
         rest = behind.trim_start();
     }
-    found.push(Token {
-        kind: Kind::End,
-        text: "<EOF>",
-        start: text.len(),
-    });
+    found.push(Token { kind: Kind::End, text: "<EOF>", start: text.len() });
     found
 }
 

@@ -31,11 +31,9 @@ impl WireCapacity {
         match self.return_consumed_capacity.as_deref() {
             None | Some("NONE") => Ok(ShowsCapacity(false)),
             Some("TOTAL" | "INDEXES") => Ok(ShowsCapacity(true)),
-            Some(other) => Err(not_in_enum(
-                other,
-                "returnConsumedCapacity",
-                "INDEXES, TOTAL, NONE",
-            )),
+            Some(other) => {
+                Err(not_in_enum(other, "returnConsumedCapacity", "INDEXES, TOTAL, NONE"))
+            }
         }
     }
 }
@@ -59,9 +57,6 @@ impl ShowsCapacity {
     }
 
     fn of(self, table: &TableRef, capacity_units: f64) -> Option<ConsumedCapacity> {
-        self.0.then(|| ConsumedCapacity {
-            table_name: table.name().to_owned(),
-            capacity_units,
-        })
+        self.0.then(|| ConsumedCapacity { table_name: table.name().to_owned(), capacity_units })
     }
 }

@@ -166,9 +166,7 @@ impl Find {
         let index = settings.index(name)?;
         let mut global = settings.global_secondary_indexes.iter();
         if self.is_consistent && global.any(|global| global.index_name == *name) {
-            return Err(invalid(
-                "Consistent reads are not supported on global secondary indexes",
-            ));
+            return Err(invalid("Consistent reads are not supported on global secondary indexes"));
         }
         settings.keys_of(index)
     }
@@ -251,9 +249,7 @@ fn partition<'a>(condition: &'a Condition, keys: &Keys) -> Result<&'a AttributeV
     let key = Item::from([(keys.partition().to_owned(), value.clone())]);
     match keys.has_partition_of(&key) {
         true => Ok(value),
-        false => Err(invalid_parameters(
-            "Condition parameter type does not match schema type",
-        )),
+        false => Err(invalid_parameters("Condition parameter type does not match schema type")),
     }
 }
 

@@ -95,9 +95,7 @@ impl Find {
     ) -> Result<Pager<'a>, ApiError> {
         let (keys, table_keys) = (self.keys_in(settings)?, settings.keys()?);
         let projected = match &self.index {
-            Some(name) => settings
-                .index(name)?
-                .shown(table_keys.names().chain(keys.names())),
+            Some(name) => settings.index(name)?.shown(table_keys.names().chain(keys.names())),
             None => None,
         };
         Ok(Pager {

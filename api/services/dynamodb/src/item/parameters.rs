@@ -81,11 +81,7 @@ impl Parameters {
                 ));
             }
         };
-        Ok(Checked {
-            condition,
-            update,
-            shows_item,
-        })
+        Ok(Checked { condition, update, shows_item })
     }
 }
 

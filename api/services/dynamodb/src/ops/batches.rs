@@ -192,10 +192,7 @@ pub mod batch_write_item {
                         shows_item: false,
                     })
                 });
-                Ok((
-                    TableRef::read(Some(name), caller)?,
-                    writes.collect::<Result<_, ApiError>>()?,
-                ))
+                Ok((TableRef::read(Some(name), caller)?, writes.collect::<Result<_, ApiError>>()?))
             });
             let tables: Vec<(TableRef, Vec<Write>)> = tables.collect::<Result<_, ApiError>>()?;
             match tables.iter().map(|(_, writes)| writes.len()).sum() {

@@ -42,10 +42,7 @@ pub mod query {
             if find.keys.is_none() {
                 return Err(missing("keyConditionExpression"));
             }
-            Ok(Input {
-                table: TableRef::read(wire.table_name, caller)?,
-                find,
-            })
+            Ok(Input { table: TableRef::read(wire.table_name, caller)?, find })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -90,10 +87,7 @@ pub mod scan {
             // Only queries have conditions for keys.
             find.keys = None;
             find.segment = segment(wire.segment, wire.total_segments)?;
-            Ok(Input {
-                table: TableRef::read(wire.table_name, caller)?,
-                find,
-            })
+            Ok(Input { table: TableRef::read(wire.table_name, caller)?, find })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {

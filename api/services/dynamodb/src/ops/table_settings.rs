@@ -35,11 +35,7 @@ pub mod describe_time_to_live {
         /// Builds the output from a table's settings.
         pub fn new(settings: &TableSettings) -> Output {
             let attribute_name = settings.time_to_live.clone();
-            let status = if attribute_name.is_some() {
-                "ENABLED"
-            } else {
-                "DISABLED"
-            };
+            let status = if attribute_name.is_some() { "ENABLED" } else { "DISABLED" };
             Output {
                 time_to_live_description: Description {
                     time_to_live_status: status,
@@ -117,9 +113,7 @@ pub mod update_time_to_live {
 
         /// The output after the change.
         pub fn output(self) -> Output {
-            Output {
-                time_to_live_specification: self.specification,
-            }
+            Output { time_to_live_specification: self.specification }
         }
     }
 

@@ -77,9 +77,7 @@ pub mod create_table {
 
     /// Rejects a member that would have no effect.
     pub(crate) fn not_served(member: &str, value: Option<IgnoredAny>) -> Result<(), ApiError> {
-        value.map_or(Ok(()), |_| {
-            Err(invalid_parameters(format!("{member} is not served here")))
-        })
+        value.map_or(Ok(()), |_| Err(invalid_parameters(format!("{member} is not served here"))))
     }
 
     /// The capacity of a table; `None` if it is billed per request.
@@ -136,11 +134,7 @@ pub mod create_table {
                     "One or more parameter values were invalid: Number of attributes in KeySchema does not exactly match number of attributes defined in AttributeDefinitions",
                 ));
             }
-            Ok(Input {
-                table,
-                settings,
-                tags: tags::check(wire.tags)?,
-            })
+            Ok(Input { table, settings, tags: tags::check(wire.tags)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -177,9 +171,7 @@ pub mod describe_table {
         type Wire = Wire;
 
         fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
-            Ok(Input {
-                table: TableRef::read(wire.table_name, caller)?,
-            })
+            Ok(Input { table: TableRef::read(wire.table_name, caller)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -224,10 +216,7 @@ pub mod list_tables {
         fn check(wire: Wire, _: &Caller) -> Result<Input, ApiError> {
             let limit = within(wire.limit, "limit", 1, PAGE_LENGTH as u32)?;
             let limit = limit.map_or(PAGE_LENGTH, |limit| limit as usize);
-            Ok(Input {
-                after: wire.exclusive_start_table_name,
-                limit,
-            })
+            Ok(Input { after: wire.exclusive_start_table_name, limit })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {

@@ -33,10 +33,7 @@ pub mod tag_resource {
         type Wire = Wire;
 
         fn check(wire: Wire, _: &Caller) -> Result<Input, ApiError> {
-            Ok(Input {
-                table: tags::resource(wire.resource_arn)?,
-                tags: tags::check(wire.tags)?,
-            })
+            Ok(Input { table: tags::resource(wire.resource_arn)?, tags: tags::check(wire.tags)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -72,10 +69,7 @@ pub mod untag_resource {
         type Wire = Wire;
 
         fn check(wire: Wire, _: &Caller) -> Result<Input, ApiError> {
-            Ok(Input {
-                table: tags::resource(wire.resource_arn)?,
-                tag_keys: wire.tag_keys,
-            })
+            Ok(Input { table: tags::resource(wire.resource_arn)?, tag_keys: wire.tag_keys })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -108,9 +102,7 @@ pub mod list_tags_of_resource {
         type Wire = Wire;
 
         fn check(wire: Wire, _: &Caller) -> Result<Input, ApiError> {
-            Ok(Input {
-                table: tags::resource(wire.resource_arn)?,
-            })
+            Ok(Input { table: tags::resource(wire.resource_arn)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -127,9 +119,7 @@ pub mod list_tags_of_resource {
     impl Output {
         /// Builds the output from these tags.
         pub fn new(tags: Tags) -> Output {
-            Output {
-                tags: to_list(tags),
-            }
+            Output { tags: to_list(tags) }
         }
     }
 }

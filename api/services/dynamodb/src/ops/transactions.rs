@@ -75,9 +75,7 @@ pub mod transact_get_items {
                     shown: get.shown.check()?,
                 })
             });
-            Ok(Input {
-                items: items.collect::<Result<_, ApiError>>()?,
-            })
+            Ok(Input { items: items.collect::<Result<_, ApiError>>()? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -207,11 +205,8 @@ pub mod transact_write_items {
                     Action::Update(key, update)
                 }
             };
-            let write = Write {
-                action,
-                condition: checked.condition,
-                shows_item: checked.shows_item,
-            };
+            let write =
+                Write { action, condition: checked.condition, shows_item: checked.shows_item };
             Ok((TableRef::read(wire.table_name, caller)?, write))
         }
     }

@@ -83,10 +83,7 @@ impl protocol::Input for Input {
         not_served("ReplicaUpdates", wire.replica_updates)?;
         not_served("GlobalTableWitnessUpdates", wire.global_table_witness_updates)?;
         not_served("VectorIndexUpdates", wire.vector_index_updates)?;
-        Ok(Input {
-            table: TableRef::read(wire.table_name, caller)?,
-            changes: wire.changes,
-        })
+        Ok(Input { table: TableRef::read(wire.table_name, caller)?, changes: wire.changes })
     }
 
     fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -142,9 +139,8 @@ impl Input {
         // Types of attributes that no key uses any more are forgotten.
         let definitions = std::mem::take(&mut settings.attribute_definitions);
         let used = definitions.into_iter();
-        settings.attribute_definitions = used
-            .filter(|definition| settings.uses(&definition.attribute_name))
-            .collect();
+        settings.attribute_definitions =
+            used.filter(|definition| settings.uses(&definition.attribute_name)).collect();
         settings.check()
     }
 }
@@ -153,9 +149,7 @@ fn change_index(indexes: &mut Vec<Index>, update: IndexUpdate) -> Result<(), Api
     let at = |name: &str| {
         let at = indexes.iter().position(|index| index.index_name == name);
         at.ok_or_else(|| {
-            invalid(format!(
-                "Requested resource not found: No index {name} exists in table"
-            ))
+            invalid(format!("Requested resource not found: No index {name} exists in table"))
         })
     };
     match update {

@@ -105,9 +105,9 @@ pub(super) fn check(
         warm.write_units_per_second,
     ];
     match all.into_iter().flatten().find(|units| *units < 0) {
-        Some(units) => Err(invalid_parameters(format!(
-            "Capacity units must not be negative: {units}"
-        ))),
+        Some(units) => {
+            Err(invalid_parameters(format!("Capacity units must not be negative: {units}")))
+        }
         None => Ok(()),
     }
 }

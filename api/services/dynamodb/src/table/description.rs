@@ -129,9 +129,8 @@ impl TableDescription {
                 settings.provisioned_throughput,
             ),
             sse_description: settings.kms_key.map(|key| SseDescription::new(table, key)),
-            billing_mode_summary: is_on_demand.then_some(BillingModeSummary {
-                billing_mode: "PAY_PER_REQUEST",
-            }),
+            billing_mode_summary: is_on_demand
+                .then_some(BillingModeSummary { billing_mode: "PAY_PER_REQUEST" }),
             local_secondary_indexes: local.map(|local| index(local, false)).collect(),
             global_secondary_indexes: global.map(|global| index(global, true)).collect(),
             table_class_summary: settings

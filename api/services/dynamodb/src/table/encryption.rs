@@ -64,10 +64,6 @@ impl SseDescription {
             key if key.starts_with("alias/") => arn(&key),
             key => arn(&format!("key/{key}")),
         };
-        SseDescription {
-            status: "ENABLED",
-            kind: "KMS",
-            key_arn,
-        }
+        SseDescription { status: "ENABLED", kind: "KMS", key_arn }
     }
 }

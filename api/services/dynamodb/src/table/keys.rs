@@ -145,9 +145,8 @@ impl Keys {
     }
 
     fn check_values(&self, key: &Item) -> Result<(), ApiError> {
-        for (name, (kind, bytes_max)) in self
-            .names()
-            .zip(["hashkey", "rangekey"].into_iter().zip(VALUE_BYTES_MAX))
+        for (name, (kind, bytes_max)) in
+            self.names().zip(["hashkey", "rangekey"].into_iter().zip(VALUE_BYTES_MAX))
         {
             let (bytes, empty) = match key.get(name) {
                 Some(AttributeValue::S(text)) => (text.len(), "string"),
@@ -291,12 +290,7 @@ mod tests {
             assert_eq!(keys.check_item(&item(text)).unwrap_err().message(), message);
         }
         let long = item(&format!(r#"{{"a":{{"S":"{}"}}}}"#, "x".repeat(2_049)));
-        assert!(
-            keys.check_key(&long)
-                .unwrap_err()
-                .message()
-                .contains("of2048 bytes")
-        );
+        assert!(keys.check_key(&long).unwrap_err().message().contains("of2048 bytes"));
         let more = item(r#"{"a":{"S":"x"},"b":{"N":"1"}}"#);
         assert_eq!(
             keys.check_key(&more).unwrap_err().message(),

@@ -45,17 +45,15 @@ impl TableRef {
 
     /// Reads the ARN of a table.
     pub(crate) fn of_arn(text: &str) -> Result<TableRef, ApiError> {
-        let read = Arn::parse(text)
-            .filter(|arn| arn.service == "dynamodb")
-            .and_then(|arn| {
-                let name = arn.resource.strip_prefix(PREFIX)?;
-                check_name("tableName", name).ok()?;
-                Some(TableRef {
-                    region: Region::parse(arn.region)?,
-                    account: AccountId::parse(arn.account)?,
-                    resource: arn.resource.to_owned(),
-                })
-            });
+        let read = Arn::parse(text).filter(|arn| arn.service == "dynamodb").and_then(|arn| {
+            let name = arn.resource.strip_prefix(PREFIX)?;
+            check_name("tableName", name).ok()?;
+            Some(TableRef {
+                region: Region::parse(arn.region)?,
+                account: AccountId::parse(arn.account)?,
+                resource: arn.resource.to_owned(),
+            })
+        });
         read.ok_or_else(|| errors::invalid(format!("Invalid TableArn: {text}")))
     }
 
@@ -66,12 +64,7 @@ impl TableRef {
 
     /// Its ARN.
     pub fn arn(&self) -> Arn<'_> {
-        Arn::new(
-            "dynamodb",
-            self.region.as_str(),
-            self.account.as_str(),
-            &self.resource,
-        )
+        Arn::new("dynamodb", self.region.as_str(), self.account.as_str(), &self.resource)
     }
 }
 

@@ -67,10 +67,7 @@ pub struct TableSettings {
 impl TableSettings {
     /// Sets the table id.
     pub fn with_id(self, id: MessageId) -> TableSettings {
-        TableSettings {
-            table_id: Some(id.to_string()),
-            ..self
-        }
+        TableSettings { table_id: Some(id.to_string()), ..self }
     }
 
     /// The attributes that the catalog keeps: each member as JSON.
@@ -122,10 +119,7 @@ impl TableSettings {
         for (at, index) in indexes.iter().enumerate() {
             index.check()?;
             self.keys_of(index)?;
-            if indexes[..at]
-                .iter()
-                .any(|other| other.index_name == index.index_name)
-            {
+            if indexes[..at].iter().any(|other| other.index_name == index.index_name) {
                 return Err(invalid_parameters(format!(
                     "Duplicate index name: {}",
                     index.index_name
@@ -152,9 +146,7 @@ impl TableSettings {
 
     /// All indexes.
     pub(crate) fn indexes(&self) -> impl Iterator<Item = &Index> {
-        self.local_secondary_indexes
-            .iter()
-            .chain(&self.global_secondary_indexes)
+        self.local_secondary_indexes.iter().chain(&self.global_secondary_indexes)
     }
 
     /// An index that a request names.
@@ -189,9 +181,7 @@ impl TableSettings {
         let ends = self.time_to_live.as_ref().and_then(|name| item.get(name));
         match ends {
             Some(AttributeValue::N(seconds)) => {
-                let age = seconds
-                    .as_seconds()
-                    .and_then(|ends| now_seconds.checked_sub(ends));
+                let age = seconds.as_seconds().and_then(|ends| now_seconds.checked_sub(ends));
                 age.is_some_and(|age| {
                     (DELETION_DELAY_SECONDS..=EXPIRY_AGE_MAX_SECONDS).contains(&age)
                 })

@@ -82,9 +82,8 @@ impl AttributeValue {
     pub(crate) fn memory_bytes(&self) -> usize {
         let children = match self {
             AttributeValue::M(map) => {
-                let entries = map
-                    .iter()
-                    .map(|(name, value)| ENTRY_BYTES + name.len() + value.memory_bytes());
+                let entries =
+                    map.iter().map(|(name, value)| ENTRY_BYTES + name.len() + value.memory_bytes());
                 return MAP_BYTES + entries.sum::<usize>();
             }
             AttributeValue::L(list) => {
@@ -185,10 +184,7 @@ mod tests {
         // The order of a set says nothing.
         let other = text.replace(r#"["2","10"]"#, r#"["10.0","2"]"#);
         assert_eq!(item(&other).unwrap(), read);
-        assert_eq!(
-            item_bytes(&item(r#"{"ab":{"S":"cde"},"n":{"N":"123"}}"#).unwrap()),
-            9
-        );
+        assert_eq!(item_bytes(&item(r#"{"ab":{"S":"cde"},"n":{"N":"123"}}"#).unwrap()), 9);
     }
 
     #[test]
@@ -221,28 +217,16 @@ mod tests {
                 r#"{"NULL":false}"#,
                 "One or more parameter values were invalid: Null attribute value types must have the value of true",
             ),
-            (
-                r#"{"L":[{"N":"x"}]}"#,
-                "The parameter cannot be converted to a numeric value: x",
-            ),
+            (r#"{"L":[{"N":"x"}]}"#, "The parameter cannot be converted to a numeric value: x"),
         ] {
             let error = item(&format!(r#"{{"a":{value}}}"#)).unwrap_err();
             assert_eq!(error.message(), message);
             assert_eq!(error.spec().shape, "ValidationException");
         }
         let deep = |depth| {
-            format!(
-                r#"{{"a":{}{{"S":""}}{}}}"#,
-                r#"{"L":["#.repeat(depth),
-                "]}".repeat(depth)
-            )
+            format!(r#"{{"a":{}{{"S":""}}{}}}"#, r#"{"L":["#.repeat(depth), "]}".repeat(depth))
         };
         assert!(item(&deep(32)).is_ok());
-        assert!(
-            item(&deep(33))
-                .unwrap_err()
-                .message()
-                .starts_with("Nesting Levels")
-        );
+        assert!(item(&deep(33)).unwrap_err().message().starts_with("Nesting Levels"));
     }
 }

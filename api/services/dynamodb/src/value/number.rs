@@ -32,11 +32,8 @@ impl Number {
     /// # Errors
     /// `ValidationException` if the string is not a number, or the number is out of range.
     pub(crate) fn parse(text: &str) -> Result<Number, ApiError> {
-        let none = || {
-            invalid(format!(
-                "The parameter cannot be converted to a numeric value: {text}"
-            ))
-        };
+        let none =
+            || invalid(format!("The parameter cannot be converted to a numeric value: {text}"));
         if text.len() > TEXT_BYTES_MAX {
             return Err(errors::too_many_digits());
         }
@@ -80,11 +77,7 @@ impl Number {
                 "Number underflow. Attempting to store a number with magnitude smaller than supported range",
             ));
         }
-        Ok(Number {
-            is_negative,
-            digits,
-            exponent,
-        })
+        Ok(Number { is_negative, digits, exponent })
     }
 
     /// The sum of two numbers.
@@ -106,11 +99,7 @@ impl Number {
         let end = |number: &Number| number.exponent - number.digits.len() as i64;
         let len = (point - end(greater).min(end(less))) as usize;
         let mut sum = greater.padded(point, len);
-        let sign = if greater.is_negative == less.is_negative {
-            1
-        } else {
-            -1
-        };
+        let sign = if greater.is_negative == less.is_negative { 1 } else { -1 };
         let mut carried = 0;
         for (digit, other) in sum.iter_mut().zip(less.padded(point, len)).rev() {
             let whole = *digit as i8 + sign * other as i8 + carried;
@@ -126,10 +115,7 @@ impl Number {
     /// As for [`Number::plus`].
     pub(crate) fn minus(&self, other: &Number) -> Result<Number, ApiError> {
         let is_negative = !other.is_negative && !other.digits.is_empty();
-        self.plus(&Number {
-            is_negative,
-            ..other.clone()
-        })
+        self.plus(&Number { is_negative, ..other.clone() })
     }
 
     /// The digits padded with zeros to `len`, aligned to the exponent `point`.
@@ -193,11 +179,7 @@ impl fmt::Display for Number {
             Ok(0) => write!(f, "0.{digits}"),
             Ok(whole) if whole >= digits.len() => write!(f, "{digits:0<whole$}"),
             Ok(whole) => write!(f, "{}.{}", &digits[..whole], &digits[whole..]),
-            Err(_) => write!(
-                f,
-                "0.{}{digits}",
-                "0".repeat(self.exponent.unsigned_abs() as usize)
-            ),
+            Err(_) => write!(f, "0.{}{digits}", "0".repeat(self.exponent.unsigned_abs() as usize)),
         }
     }
 }
@@ -222,10 +204,7 @@ mod tests {
             ("1e3", "1000"),
             ("1.25E+1", "12.5"),
             ("125e-5", "0.00125"),
-            (
-                "12345678901234567890123456789012345678",
-                "12345678901234567890123456789012345678",
-            ),
+            ("12345678901234567890123456789012345678", "12345678901234567890123456789012345678"),
         ] {
             assert_eq!(number(text).to_string(), shown, "{text}");
             assert_eq!(number(shown), number(text));
@@ -258,16 +237,11 @@ mod tests {
 
     #[test]
     fn numbers_are_compared_by_value() {
-        let order = [
-            "-1e10", "-20", "-3", "-0.5", "0", "0.05", "0.5", "0.51", "3", "20", "100", "1e10",
-        ];
+        let order =
+            ["-1e10", "-20", "-3", "-0.5", "0", "0.05", "0.5", "0.51", "3", "20", "100", "1e10"];
         for (at, left) in order.iter().enumerate() {
             for (other_at, right) in order.iter().enumerate() {
-                assert_eq!(
-                    number(left).cmp(&number(right)),
-                    at.cmp(&other_at),
-                    "{left} {right}"
-                );
+                assert_eq!(number(left).cmp(&number(right)), at.cmp(&other_at), "{left} {right}");
             }
         }
     }

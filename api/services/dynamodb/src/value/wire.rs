@@ -97,9 +97,7 @@ pub(crate) fn value(wire: Wire) -> Result<AttributeValue, ApiError> {
 
 fn attributes(wire: WireItem, depth: usize) -> Result<Item, ApiError> {
     let attributes = wire.into_iter();
-    attributes
-        .map(|(name, wire)| Ok((name, nested(wire, depth)?)))
-        .collect()
+    attributes.map(|(name, wire)| Ok((name, nested(wire, depth)?))).collect()
 }
 
 fn nested(wire: Wire, depth: usize) -> Result<AttributeValue, ApiError> {
@@ -124,9 +122,9 @@ fn nested(wire: Wire, depth: usize) -> Result<AttributeValue, ApiError> {
         }
         Wire::Boolean(value) => Ok(AttributeValue::Bool(value)),
         Wire::Null(true) => Ok(AttributeValue::Null),
-        Wire::Null(false) => Err(invalid_parameters(
-            "Null attribute value types must have the value of true",
-        )),
+        Wire::Null(false) => {
+            Err(invalid_parameters("Null attribute value types must have the value of true"))
+        }
         Wire::Empty => Err(invalid(
             "Supplied AttributeValue is empty, must contain exactly one of the supported datatypes",
         )),
@@ -155,9 +153,7 @@ fn set<T: Ord>(
     let mut members: Vec<T> = members.collect::<Result<_, _>>()?;
     members.sort_unstable();
     match members.windows(2).any(|pair| pair[0] == pair[1]) {
-        true => Err(invalid_parameters(format!(
-            "Input collection [{given}] contains duplicates."
-        ))),
+        true => Err(invalid_parameters(format!("Input collection [{given}] contains duplicates."))),
         false => Ok(members),
     }
 }

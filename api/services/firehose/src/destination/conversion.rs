@@ -75,10 +75,7 @@ pub(super) fn check(settings: &Settings) -> Result<(), ApiError> {
 }
 
 fn reader(deserializer: &Value) -> Result<JsonReader, ApiError> {
-    match (
-        deserializer.get("OpenXJsonSerDe"),
-        deserializer.get("HiveJsonSerDe"),
-    ) {
+    match (deserializer.get("OpenXJsonSerDe"), deserializer.get("HiveJsonSerDe")) {
         (Some(own), None) => Ok(JsonReader::OpenX {
             case_insensitive: own["CaseInsensitive"] != false,
             dots_to_underscores: own["ConvertDotsInJsonKeysToUnderscores"] == true,
@@ -88,18 +85,13 @@ fn reader(deserializer: &Value) -> Result<JsonReader, ApiError> {
         (None, Some(own)) => Ok(JsonReader::Hive {
             timestamp_formats: items(&own["TimestampFormats"]).filter_map(text).collect(),
         }),
-        _ => Err(invalid(
-            "Deserializer must have either OpenXJsonSerDe or HiveJsonSerDe.",
-        )),
+        _ => Err(invalid("Deserializer must have either OpenXJsonSerDe or HiveJsonSerDe.")),
     }
 }
 
 fn format(serializer: &Value) -> Result<TableFormat, ApiError> {
     let own = &serializer["ParquetSerDe"];
-    ensure(
-        serializer["OrcSerDe"].is_null(),
-        "ORC is not supported. Use ParquetSerDe.",
-    )?;
+    ensure(serializer["OrcSerDe"].is_null(), "ORC is not supported. Use ParquetSerDe.")?;
     ensure(own.is_object(), "Serializer must have ParquetSerDe.")?;
     Ok(TableFormat::Parquet(ParquetOptions {
         codec: match own["Compression"].as_str() {

@@ -40,9 +40,7 @@ impl Destination {
         let input = json!(input);
         let members = input.as_object().into_iter().flatten();
         let all = Vec::from_iter(members.filter_map(|(name, given)| {
-            given
-                .is_object()
-                .then_some((name.split_once("Destination")?.0, given))
+            given.is_object().then_some((name.split_once("Destination")?.0, given))
         }));
         let [(kind, given)] = all[..] else {
             return Err(invalid(
@@ -65,10 +63,7 @@ impl Destination {
         for part in [&renamed, &renamed[BACKUP], &renamed[PLAIN_S3]] {
             check_part(part)?;
         }
-        Ok(Destination {
-            is_http: kind == "HttpEndpoint",
-            given: renamed,
-        })
+        Ok(Destination { is_http: kind == "HttpEndpoint", given: renamed })
     }
 
     /// This destination after an update. An update of another type replaces it.
@@ -128,10 +123,7 @@ impl Destination {
             conversion: conversion::parse(&all[CONVERSION], &stream.arn)?,
             backup: match all["S3BackupMode"].as_str() {
                 Some("Enabled") => {
-                    ensure(
-                        all[BACKUP].is_object(),
-                        "S3BackupMode needs S3BackupConfiguration.",
-                    )?;
+                    ensure(all[BACKUP].is_object(), "S3BackupMode needs S3BackupConfiguration.")?;
                     Some(bucket(&all[BACKUP])?)
                 }
                 Some("AllData") => Some(main.clone()),
@@ -157,10 +149,7 @@ impl Destination {
             fill(part, &json!({"Enabled": true}));
         }
         if let Some(part) = all.get_mut(PARTITIONING) {
-            fill(
-                part,
-                &json!({"Enabled": false, "RetryOptions": {"DurationInSeconds": 300}}),
-            );
+            fill(part, &json!({"Enabled": false, "RetryOptions": {"DurationInSeconds": 300}}));
         }
         let is_large = is_enabled(&all[CONVERSION]) || is_enabled(&all[PARTITIONING]);
         let size = if is_large { 128 } else { 5 };
@@ -178,10 +167,7 @@ impl Destination {
         };
         fill(&mut all, &shared);
         fill(&mut all, &own);
-        fill(
-            &mut all["ProcessingConfiguration"],
-            &json!({"Enabled": false, "Processors": []}),
-        );
+        fill(&mut all["ProcessingConfiguration"], &json!({"Enabled": false, "Processors": []}));
         all
     }
 }
@@ -233,10 +219,7 @@ fn check_part(part: &Value) -> Result<(), ApiError> {
 
 fn buffering(part: &Value) -> Buffering {
     let hint = |name| part["BufferingHints"][name].as_u64().unwrap_or_default();
-    Buffering {
-        bytes: hint("SizeInMBs") * MIB,
-        interval_seconds: hint("IntervalInSeconds"),
-    }
+    Buffering { bytes: hint("SizeInMBs") * MIB, interval_seconds: hint("IntervalInSeconds") }
 }
 
 fn bucket(part: &Value) -> Result<Bucket, ApiError> {
@@ -264,32 +247,23 @@ fn bucket(part: &Value) -> Result<Bucket, ApiError> {
 fn endpoint(all: &Value) -> Result<Endpoint, ApiError> {
     let (own, request) = (&all["EndpointConfiguration"], &all["RequestConfiguration"]);
     let (url, access_key) = (required(own, "Url")?, text(&own["AccessKey"]));
-    let authority = url
-        .parse()
-        .ok()
-        .and_then(|url: http::Uri| url.into_parts().authority);
+    let authority = url.parse().ok().and_then(|url: http::Uri| url.into_parts().authority);
     ensure(
         authority.is_some_and(|own| !own.host().is_empty() && !own.as_str().contains('@')),
         "The endpoint's Url must have a host, and no user name or password.",
     )?;
     ensure(
-        !access_key
-            .as_ref()
-            .is_some_and(|key| key.contains(char::is_control)),
+        !access_key.as_ref().is_some_and(|key| key.contains(char::is_control)),
         "AccessKey contains a control character.",
     )?;
     let attributes = items(&request["CommonAttributes"]).map(|pair| {
-        ["AttributeName", "AttributeValue"]
-            .map(|name| text(&pair[name]).unwrap_or_default())
-            .into()
+        ["AttributeName", "AttributeValue"].map(|name| text(&pair[name]).unwrap_or_default()).into()
     });
     Ok(Endpoint {
         url,
         access_key,
         gzip: request["ContentEncoding"] == "GZIP",
         attributes: attributes.collect(),
-        retry_seconds: all["RetryOptions"]["DurationInSeconds"]
-            .as_u64()
-            .unwrap_or_default(),
+        retry_seconds: all["RetryOptions"]["DurationInSeconds"].as_u64().unwrap_or_default(),
     })
 }

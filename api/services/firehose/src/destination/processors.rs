@@ -20,19 +20,13 @@ pub(super) fn parse(
     partitioning: &Value,
     role: &str,
 ) -> Result<Processing, ApiError> {
-    let mut all = Processing {
-        partitioned: is_enabled(partitioning),
-        ..Processing::default()
-    };
+    let mut all = Processing { partitioned: is_enabled(partitioning), ..Processing::default() };
     ensure(
         !all.partitioned || partitioning["RetryOptions"]["DurationInSeconds"] == 300,
         "RetryOptions of Dynamic Partitioning must keep the default of 300 seconds. \
          S3 is retried for 24 hours.",
     )?;
-    ensure(
-        items(&part["Processors"]).count() <= 5,
-        "At most 5 processors are allowed.",
-    )?;
+    ensure(items(&part["Processors"]).count() <= 5, "At most 5 processors are allowed.")?;
     let mut seen = BTreeSet::new();
     for processor in items(&part["Processors"]).filter(|_| is_enabled(part)) {
         let kind = processor["Type"].as_str().unwrap_or_default();
@@ -49,10 +43,8 @@ pub(super) fn parse(
             "AppendDelimiterToRecord" => {
                 // A parameter cannot be blank, so a newline is written as a backslash and an n.
                 let given = parameters.0.remove("Delimiter").unwrap_or("\n");
-                let delimiter = given
-                    .replace("\\n", "\n")
-                    .replace("\\r", "\r")
-                    .replace("\\t", "\t");
+                let delimiter =
+                    given.replace("\\n", "\n").replace("\\r", "\r").replace("\\t", "\t");
                 // Each record grows by it, even an empty one.
                 ensure(delimiter.len() <= 16, "Delimiter must have at most 16 bytes.")?;
                 all.delimiter = Some(delimiter.into_bytes());
@@ -68,9 +60,7 @@ pub(super) fn parse(
 
 /// Checks that the processors, the prefixes and the buffer agree about dynamic partitioning.
 pub(super) fn check(settings: &Settings) -> Result<(), ApiError> {
-    let Settings {
-        processing, bucket, ..
-    } = settings;
+    let Settings { processing, bucket, .. } = settings;
     ensure(
         !settings.backup.as_ref().is_some_and(Bucket::has_keys),
         "The prefix of a backup cannot contain partition keys.",
@@ -132,9 +122,7 @@ impl<'a> Parameters<'a> {
         let arn = self.required("LambdaArn")?;
         let parsed = Arn::parse(arn).filter(|arn| arn.service == "lambda");
         let name = parsed.and_then(|arn| arn.resource.strip_prefix("function:"));
-        let is_plain = arn
-            .chars()
-            .all(|c| c.is_ascii_alphanumeric() || "-_:$".contains(c));
+        let is_plain = arn.chars().all(|c| c.is_ascii_alphanumeric() || "-_:$".contains(c));
         ensure(
             is_plain && name.is_some_and(|name| (1..=256).contains(&name.len())),
             "LambdaArn must be the ARN of a function.",
@@ -152,9 +140,7 @@ impl<'a> Parameters<'a> {
     }
 
     fn required(&mut self, name: &str) -> Result<&'a str, ApiError> {
-        self.0
-            .remove(name)
-            .ok_or_else(|| invalid(format!("The parameter {name} is missing.")))
+        self.0.remove(name).ok_or_else(|| invalid(format!("The parameter {name} is missing.")))
     }
 
     fn number<T>(&mut self, name: &str, min: T, max: T) -> Result<Option<T>, ApiError>
@@ -162,10 +148,7 @@ impl<'a> Parameters<'a> {
         T: FromStr + PartialOrd + Display,
     {
         let parse = |text: &str| {
-            let number = text
-                .parse()
-                .ok()
-                .filter(|number| min <= *number && *number <= max);
+            let number = text.parse().ok().filter(|number| min <= *number && *number <= max);
             number.ok_or_else(|| invalid(format!("{name} must be a number from {min} to {max}.")))
         };
         self.0.remove(name).map(parse).transpose()

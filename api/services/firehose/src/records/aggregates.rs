@@ -52,15 +52,9 @@ pub fn split_kpl(record: &Record) -> Option<Vec<Record>> {
     let mut parts = Vec::new();
     for (subsequence, part) in (0..).zip(aggregate.records) {
         let index = part.partition_key_index? as usize;
-        let key = aggregate
-            .partition_keys
-            .get(index)
-            .filter(|key| key.len() <= KEY_BYTES_MAX)?;
+        let key = aggregate.partition_keys.get(index).filter(|key| key.len() <= KEY_BYTES_MAX)?;
         let origin = origins[index].get_or_insert_with(|| {
-            Arc::new(KinesisOrigin {
-                partition_key: key.clone(),
-                ..origin.clone()
-            })
+            Arc::new(KinesisOrigin { partition_key: key.clone(), ..origin.clone() })
         });
         parts.push(Record {
             data: part.data?,
@@ -92,10 +86,7 @@ pub fn split(data: &Bytes, rule: &Deaggregation) -> Result<Vec<Bytes>, Failure> 
             let mut start = 0;
             let parts =
                 ends.map(|end| &data[std::mem::replace(&mut start, end + delimiter.len())..end]);
-            parts
-                .filter(|part| !part.is_empty())
-                .take(PARTS_MAX + 1)
-                .collect()
+            parts.filter(|part| !part.is_empty()).take(PARTS_MAX + 1).collect()
         }
     };
     if parts.len() > PARTS_MAX {

@@ -46,11 +46,7 @@ pub fn body(
     records: &[Bytes],
 ) -> io::Result<Vec<u8>> {
     let write = |body: &mut dyn Write| {
-        write!(
-            body,
-            r#"{{"requestId":{},"timestamp":{now_ms},"records":["#,
-            json!(request_id)
-        )?;
+        write!(body, r#"{{"requestId":{},"timestamp":{now_ms},"records":["#, json!(request_id))?;
         for (index, data) in records.iter().enumerate() {
             let comma = if index == 0 { "" } else { "," };
             write!(body, r#"{comma}{{"data":"{}"}}"#, BASE64.encode_to_string(data))?;
@@ -81,24 +77,17 @@ pub fn acknowledged(request_id: &str, status: StatusCode, body: &[u8]) -> Result
     }
     // Serde would also read an array as the members of a struct.
     let object = Some(body.trim_ascii_start()).filter(|body| body.starts_with(b"{"));
-    let answer: Answer = object
-        .and_then(|body| serde_json::from_slice(body).ok())
-        .unwrap_or_default();
+    let answer: Answer =
+        object.and_then(|body| serde_json::from_slice(body).ok()).unwrap_or_default();
     if status != StatusCode::OK {
         let reason = answer.error_message.unwrap_or_default();
         let message = format!("The endpoint responded with {status}. {reason}");
-        return Err(Failure::new(
-            "HttpEndpoint.DestinationException",
-            message.trim_end(),
-        ));
+        return Err(Failure::new("HttpEndpoint.DestinationException", message.trim_end()));
     }
     let timestamp = answer.timestamp.map_or("", |raw| raw.get().trim_matches('"'));
     if answer.request_id.as_deref() != Some(request_id) || timestamp.parse::<f64>().is_err() {
         let message = "The response must be a JSON object with the requestId and a timestamp.";
-        return Err(Failure::new(
-            "HttpEndpoint.InvalidResponseFromDestination",
-            message,
-        ));
+        return Err(Failure::new("HttpEndpoint.InvalidResponseFromDestination", message));
     }
     Ok(())
 }

@@ -32,10 +32,8 @@ pub fn event_length(records: &[Record], data_bytes_max: u64) -> usize {
     let (mut data_bytes, mut event_bytes) = (0, 1_024);
     let fitting = records.iter().take_while(|record| {
         // JSON may need six bytes for one byte of a key.
-        let origin = record
-            .kinesis
-            .as_ref()
-            .map_or(0, |origin| 256 + 6 * origin.partition_key.len());
+        let origin =
+            record.kinesis.as_ref().map_or(0, |origin| 256 + 6 * origin.partition_key.len());
         event_bytes += record.data.len() * 4 / 3 + record.id.len() + origin + 100;
         data_bytes += record.data.len() as u64;
         data_bytes <= data_bytes_max && event_bytes <= PAYLOAD_BYTES_MAX
@@ -98,10 +96,7 @@ pub fn verdicts(
         return Err(Failure::new(code, &format!("Lambda responded with {status}.")));
     }
     if let Some(error) = foreign::function_error(headers, body) {
-        return Err(Failure::new(
-            "Lambda.FunctionError",
-            &format!("The function failed: {error}"),
-        ));
+        return Err(Failure::new("Lambda.FunctionError", &format!("The function failed: {error}")));
     }
     let Ok(answer) = serde_json::from_slice::<Answer>(body) else {
         let verdict = malformed("The function's result is malformed or larger than 6 MiB.");
@@ -114,20 +109,16 @@ pub fn verdicts(
             continue;
         };
         verdicts[position] = Some(match verdicts[position] {
-            Some(_) => failed(
-                "Lambda.DuplicatedRecordId",
-                "The record was returned more than once.",
-            ),
+            Some(_) => {
+                failed("Lambda.DuplicatedRecordId", "The record was returned more than once.")
+            }
             None => entry.verdict().unwrap_or_else(|| {
                 malformed("The record's result, data or metadata is malformed.")
             }),
         });
     }
     let missing = || failed("Lambda.MissingRecordId", "The record was not returned.");
-    Ok(verdicts
-        .into_iter()
-        .map(|verdict| verdict.unwrap_or_else(missing))
-        .collect())
+    Ok(verdicts.into_iter().map(|verdict| verdict.unwrap_or_else(missing)).collect())
 }
 
 #[derive(Deserialize)]
@@ -173,11 +164,7 @@ fn partition_keys(metadata: &RawValue) -> Option<BTreeMap<String, String>> {
         keys: Option<BTreeMap<String, &'a RawValue>>,
     }
     let json = Some(metadata.get()).filter(|json| json.len() <= METADATA_BYTES_MAX)?;
-    let keys = serde_json::from_str::<Metadata>(json)
-        .ok()?
-        .keys
-        .into_iter()
-        .flatten();
+    let keys = serde_json::from_str::<Metadata>(json).ok()?.keys.into_iter().flatten();
     let scalars = keys.filter(|(_, value)| !value.get().starts_with(['n', '[', '{']));
     Some(
         scalars

@@ -7,9 +7,7 @@ use crate::settings::Deaggregation;
 
 fn kpl(body: &[u8], digested: &[u8]) -> Record {
     Record {
-        data: [b"\xF3\x89\x9A\xC2", body, &Md5::digest(digested)]
-            .concat()
-            .into(),
+        data: [b"\xF3\x89\x9A\xC2", body, &Md5::digest(digested)].concat().into(),
         kinesis: Some(Arc::new(KinesisOrigin {
             shard_id: "shardId-000000000000".to_owned(),
             partition_key: "outer".to_owned(),
@@ -23,10 +21,7 @@ fn kpl(body: &[u8], digested: &[u8]) -> Record {
 fn only_intact_kpl_aggregates_are_split() {
     let body = b"\x0A\x01k\x1A\x05\x08\x00\x1A\x01a\x1A\x05\x08\x00\x1A\x01b";
     let parts = aggregates::split_kpl(&kpl(body, body)).unwrap();
-    assert_eq!(
-        parts.iter().map(|part| &part.data).collect::<Vec<_>>(),
-        ["a", "b"]
-    );
+    assert_eq!(parts.iter().map(|part| &part.data).collect::<Vec<_>>(), ["a", "b"]);
     assert_eq!(parts[1].kinesis.as_ref().unwrap().partition_key, "k");
     assert_eq!(aggregates::split_kpl(&kpl(body, b"other")), None);
     for damaged in [&body[3..], &body[..8], b""] {
@@ -36,14 +31,10 @@ fn only_intact_kpl_aggregates_are_split() {
 
 #[test]
 fn a_record_has_at_most_500_parts() {
-    for (rule, part) in [
-        (Deaggregation::Json, "{} "),
-        (Deaggregation::Delimited(b"##".to_vec()), "{}####"),
-    ] {
-        assert_eq!(
-            aggregates::split(&part.repeat(500).into(), &rule).unwrap(),
-            ["{}"; 500]
-        );
+    for (rule, part) in
+        [(Deaggregation::Json, "{} "), (Deaggregation::Delimited(b"##".to_vec()), "{}####")]
+    {
+        assert_eq!(aggregates::split(&part.repeat(500).into(), &rule).unwrap(), ["{}"; 500]);
         assert!(aggregates::split(&part.repeat(501).into(), &rule).is_err());
     }
 }
@@ -61,18 +52,12 @@ fn an_event_of_tiny_records_keeps_lambdas_limit() {
 
 #[test]
 fn a_malformed_entry_fails_only_its_record() {
-    let records = [0, 1].map(|subsequence| Record {
-        subsequence,
-        ..Record::default()
-    });
+    let records = [0, 1].map(|subsequence| Record { subsequence, ..Record::default() });
     let body = br#"{"records": [{"recordId": "0000001", "result": "Ok", "data": 7},
         {"recordId": "unknown"}, {"recordId": "0000000", "result": "Ok", "data": "YQ==",
         "metadata": {"partitionKeys": {"a": 1, "b": null}}}]}"#;
     let verdicts = function::verdicts(&records, StatusCode::OK, &HeaderMap::new(), body).unwrap();
-    assert_eq!(
-        verdicts[0],
-        Verdict::Ok("a".into(), [("a".into(), "1".into())].into())
-    );
+    assert_eq!(verdicts[0], Verdict::Ok("a".into(), [("a".into(), "1".into())].into()));
     assert!(matches!(verdicts[1], Verdict::Failed(_)));
 }
 

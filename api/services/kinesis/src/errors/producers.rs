@@ -16,25 +16,17 @@ pub fn invalid_producer() -> ApiError {
 
 /// The cluster's feature level is too low for producers.
 pub fn producers_need_upgrade(level: u32) -> ApiError {
-    invalid(format!(
-        "Idempotent producers need feature level 15, and the cluster has {level}."
-    ))
+    invalid(format!("Idempotent producers need feature level 15, and the cluster has {level}."))
 }
 
 /// A shard has a later call of the producer.
 pub fn sequence_passed() -> ApiError {
-    ApiError::new(
-        &SEQUENCE_PASSED,
-        "The producer has already used a higher sequence number.",
-    )
+    ApiError::new(&SEQUENCE_PASSED, "The producer has already used a higher sequence number.")
 }
 
 /// A shard has a different call with the same sequence number.
 pub fn sequence_reused() -> ApiError {
-    ApiError::new(
-        &SEQUENCE_REUSED,
-        "The producer has used this sequence number for other records.",
-    )
+    ApiError::new(&SEQUENCE_REUSED, "The producer has used this sequence number for other records.")
 }
 
 /// A shard has no room for another producer.

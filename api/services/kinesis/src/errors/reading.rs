@@ -125,7 +125,5 @@ pub(crate) fn incomplete_shard_filter(kind: ShardFilterType) -> ApiError {
         ShardFilterType::AfterShardId => "ShardId",
         _ => "Timestamp",
     };
-    invalid(format!(
-        "{member} must be specified for a ShardFilter of type {kind}."
-    ))
+    invalid(format!("{member} must be specified for a ShardFilter of type {kind}."))
 }

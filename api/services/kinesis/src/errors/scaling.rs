@@ -8,13 +8,7 @@ use crate::stream_ref::StreamRef;
 
 /// [`LIMIT_EXCEEDED`]: the account would have too many shards.
 pub fn too_many_shards(stream: &StreamRef, now: usize, more: usize, shards_max: usize) -> ApiError {
-    shard_limit_exceeded(
-        stream.account.as_str(),
-        &stream.region.to_string(),
-        now,
-        more,
-        shards_max,
-    )
+    shard_limit_exceeded(stream.account.as_str(), &stream.region.to_string(), now, more, shards_max)
 }
 
 /// [`LIMIT_EXCEEDED`]: the catalog cannot keep more of the stream's closed shards.

@@ -20,10 +20,7 @@ pub(crate) fn no_stream_named() -> ApiError {
 
 /// [`INVALID_ARGUMENT`]: the request names two streams.
 pub(crate) fn two_streams_named() -> ApiError {
-    ApiError::new(
-        &INVALID_ARGUMENT,
-        "StreamName and StreamARN must name the same stream.",
-    )
+    ApiError::new(&INVALID_ARGUMENT, "StreamName and StreamARN must name the same stream.")
 }
 
 /// [`RESOURCE_NOT_FOUND`].
@@ -55,19 +52,13 @@ pub fn stream_has_consumers(stream: &StreamRef) -> ApiError {
 
 /// [`VALIDATION`]: only provisioned streams have a settable shard count.
 pub fn stream_is_on_demand(stream: &StreamRef) -> ApiError {
-    let message = format!(
-        "Request is invalid. Stream {} is in On-Demand mode.",
-        named(stream)
-    );
+    let message = format!("Request is invalid. Stream {} is in On-Demand mode.", named(stream));
     ApiError::new(&VALIDATION, message)
 }
 
 /// [`VALIDATION`]: only on-demand streams have this.
 pub fn stream_is_provisioned(stream: &StreamRef) -> ApiError {
-    let message = format!(
-        "Request is invalid. Stream {} is in Provisioned mode.",
-        named(stream)
-    );
+    let message = format!("Request is invalid. Stream {} is in Provisioned mode.", named(stream));
     ApiError::new(&VALIDATION, message)
 }
 
@@ -122,9 +113,7 @@ pub(crate) fn retention_not_decreased(stream: &StreamRef, hours: u32, existing: 
 
 /// [`INVALID_ARGUMENT`]: streams of this mode do not have what the request asks for.
 pub(crate) fn not_in_mode(member: &str, mode: StreamMode) -> ApiError {
-    invalid(format!(
-        "{member} cannot be specified for a stream in {mode} mode."
-    ))
+    invalid(format!("{member} cannot be specified for a stream in {mode} mode."))
 }
 
 /// [`INVALID_ARGUMENT`]: a provisioned stream requires a shard count.

@@ -20,7 +20,5 @@ pub(crate) fn reserved_tag(key: &str) -> ApiError {
 
 /// [`INVALID_ARGUMENT`]: a resource would have too many tags.
 pub(crate) fn too_many_tags(tags_max: usize) -> ApiError {
-    invalid(format!(
-        "A resource cannot have more than {tags_max} tags associated with it."
-    ))
+    invalid(format!("A resource cannot have more than {tags_max} tags associated with it."))
 }

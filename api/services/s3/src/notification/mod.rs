@@ -116,10 +116,7 @@ impl Rule {
     }
 
     fn filters(&self) -> (&str, &str) {
-        (
-            self.prefix.as_deref().unwrap_or(""),
-            self.suffix.as_deref().unwrap_or(""),
-        )
+        (self.prefix.as_deref().unwrap_or(""), self.suffix.as_deref().unwrap_or(""))
     }
 
     fn has(&self, name: &str) -> bool {

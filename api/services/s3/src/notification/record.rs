@@ -47,9 +47,7 @@ impl Record {
 
     /// The message's body. Sequencers have one length, so they can be compared as strings.
     pub fn message(&self, bucket: &str, key: &str, sequencer: u64) -> String {
-        let time = Timestamp::from_millis(self.time_ms)
-            .unwrap_or_default()
-            .to_string();
+        let time = Timestamp::from_millis(self.time_ms).unwrap_or_default().to_string();
         let id = &self.request_id;
         let Some(kind) = self.kind else {
             let test = json!({

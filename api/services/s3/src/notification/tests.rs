@@ -16,10 +16,7 @@ fn rule(words: &str) -> String {
 }
 
 fn parsed(rules: &[String]) -> Result<Vec<Rule>, ApiError> {
-    let body = format!(
-        "<NotificationConfiguration>{}</NotificationConfiguration>",
-        rules.concat()
-    );
+    let body = format!("<NotificationConfiguration>{}</NotificationConfiguration>", rules.concat());
     let mut ids = 1..;
     parse(body.as_bytes(), || ids.next().unwrap().to_string())
 }
@@ -58,10 +55,7 @@ fn filters_see_the_encoded_key() {
 #[test]
 fn a_configuration_is_read_as_it_was_written() {
     let topic = rule("Removed:*").replace("Queue", "Topic").replace("sqs", "sns");
-    for given in [
-        vec![],
-        vec![rule("Created:*  &amp;"), topic, rule("Tagging:Put a")],
-    ] {
+    for given in [vec![], vec![rule("Created:*  &amp;"), topic, rule("Tagging:Put a")]] {
         let rules = parsed(&given).unwrap();
         assert_eq!(rules.len(), given.len());
         assert_eq!(parse(&document(rules.clone()), String::new), Ok(rules));

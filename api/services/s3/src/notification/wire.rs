@@ -80,19 +80,16 @@ struct FilterRule {
 pub fn parse(body: &[u8], mut new_id: impl FnMut() -> String) -> Result<Vec<Rule>, ApiError> {
     let Document { elements } = xml::parse(body)?;
     if elements.len() > RULES_MAX {
-        return Err(invalid_argument(format!(
-            "A bucket can have at most {RULES_MAX} rules."
-        )));
+        return Err(invalid_argument(format!("A bucket can have at most {RULES_MAX} rules.")));
     }
     let mut rules = Vec::new();
     for element in elements {
         let (destination, mut wire) = match element {
             Element::Queue(mut wire) => (destination(wire.queue.take(), "Queue", "sqs")?, wire),
             Element::Topic(mut wire) => (destination(wire.topic.take(), "Topic", "sns")?, wire),
-            Element::Function(mut wire) => (
-                destination(wire.cloud_function.take(), "CloudFunction", "lambda")?,
-                wire,
-            ),
+            Element::Function(mut wire) => {
+                (destination(wire.cloud_function.take(), "CloudFunction", "lambda")?, wire)
+            }
             Element::EventBridge => {
                 return Err(invalid_argument(
                     "Millrace sends events only to queues, topics and functions.",
@@ -105,9 +102,7 @@ pub fn parse(body: &[u8], mut new_id: impl FnMut() -> String) -> Result<Vec<Rule
         rules.push(rule(destination, wire)?);
     }
     for (place, rule) in rules.iter().enumerate() {
-        rules[..place]
-            .iter()
-            .try_for_each(|earlier| rule.check_beside(earlier))?;
+        rules[..place].iter().try_for_each(|earlier| rule.check_beside(earlier))?;
     }
     Ok(rules)
 }
@@ -118,12 +113,7 @@ pub fn document(rules: Vec<Rule>) -> Bytes {
         let kind = rule.kind();
         let filters = [("Prefix", rule.prefix), ("Suffix", rule.suffix)].into_iter();
         let rules: Vec<_> = filters
-            .filter_map(|(name, value)| {
-                Some(FilterRule {
-                    name: name.to_owned(),
-                    value: value?,
-                })
-            })
+            .filter_map(|(name, value)| Some(FilterRule { name: name.to_owned(), value: value? }))
             .collect();
         let wire = RuleWire {
             id: rule.id,
@@ -131,9 +121,7 @@ pub fn document(rules: Vec<Rule>) -> Bytes {
             topic: (kind == Kind::Topic).then(|| rule.destination.clone()),
             cloud_function: (kind == Kind::Function).then(|| rule.destination.clone()),
             event: rule.events,
-            filter: (!rules.is_empty()).then_some(Filter {
-                key: KeyFilter { rules },
-            }),
+            filter: (!rules.is_empty()).then_some(Filter { key: KeyFilter { rules } }),
         };
         match kind {
             Kind::Queue => Element::Queue(wire),
@@ -165,18 +153,9 @@ fn rule(destination: String, wire: RuleWire) -> Result<Rule, ApiError> {
     }
     let is_unknown = |event: &&String| !NAMES.iter().any(|name| covers(event, name));
     if let Some(event) = wire.event.iter().find(is_unknown) {
-        return Err(invalid(
-            "The event is not supported for notifications",
-            "Event",
-            event,
-        ));
+        return Err(invalid("The event is not supported for notifications", "Event", event));
     }
-    let mut rule = Rule {
-        id: wire.id,
-        destination,
-        events: wire.event,
-        ..Rule::default()
-    };
+    let mut rule = Rule { id: wire.id, destination, events: wire.event, ..Rule::default() };
     for FilterRule { name, value } in wire.filter.unwrap_or_default().key.rules {
         let reject = |message| Err(invalid(message, "FilterRule.Name", &name));
         let filter = match name.to_ascii_lowercase().as_str() {
@@ -195,9 +174,6 @@ fn rule(destination: String, wire: RuleWire) -> Result<Rule, ApiError> {
 }
 
 fn invalid(message: &'static str, name: &str, value: &str) -> ApiError {
-    let members = [
-        ("ArgumentName", Json::of(&name)),
-        ("ArgumentValue", Json::of(&value)),
-    ];
+    let members = [("ArgumentName", Json::of(&name)), ("ArgumentValue", Json::of(&value))];
     invalid_argument(message).with_members(members.into())
 }

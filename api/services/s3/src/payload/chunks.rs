@@ -57,8 +57,7 @@ impl Chunks {
             return Ok(data);
         }
         let end = input.iter().position(|byte| *byte == b'\n');
-        self.text
-            .extend_from_slice(&input.split_to(end.map_or(input.len(), |end| end + 1)));
+        self.text.extend_from_slice(&input.split_to(end.map_or(input.len(), |end| end + 1)));
         if self.text.len() > TEXT_BYTES_MAX {
             return Err(incomplete_body());
         }

@@ -81,11 +81,7 @@ impl Payload {
             None => header(headers, "content-length"),
         };
         let left = length.and_then(|length| length.parse().ok());
-        Ok(Payload {
-            left,
-            chunks,
-            checks,
-        })
+        Ok(Payload { left, chunks, checks })
     }
 
     /// The bytes of data that are still to come, if the length was declared.
@@ -125,22 +121,14 @@ impl Payload {
             None => None,
         };
         let mut checksums = HeaderMap::new();
-        for Check {
-            header,
-            digest,
-            expected,
-        } in self.checks
-        {
+        for Check { header, digest, expected } in self.checks {
             let found = BASE64_STANDARD.encode(digest.finish());
             if expected.as_ref().or(trailer.as_ref()) != Some(&found) {
                 let spec = match header.as_str() {
                     PAYLOAD_HASH => &errors::HASH_MISMATCH,
                     _ => &errors::BAD_DIGEST,
                 };
-                return Err(ApiError::new(
-                    spec,
-                    format!("The body does not match its {header}."),
-                ));
+                return Err(ApiError::new(spec, format!("The body does not match its {header}.")));
             }
             if header.starts_with(CHECKSUM) {
                 set_header(&mut checksums, &header, &found)?;

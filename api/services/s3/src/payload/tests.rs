@@ -36,11 +36,9 @@ fn a_body_that_is_cut_or_changed_anywhere_is_rejected() {
 /// The check values of the CRC catalogue.
 #[test]
 fn crcs_have_their_published_values() {
-    for (name, value) in [
-        ("crc32", "cbf43926"),
-        ("crc32c", "e3069283"),
-        ("crc64nvme", "ae8b14860a799888"),
-    ] {
+    for (name, value) in
+        [("crc32", "cbf43926"), ("crc32c", "e3069283"), ("crc64nvme", "ae8b14860a799888")]
+    {
         let mut digest = Digest::named(name).unwrap();
         digest.update(b"1234");
         digest.update(b"56789");

@@ -41,10 +41,7 @@ impl Protection {
     /// Audits a message that an account publishes, if the policy requires it. `draw` is a random
     /// number for the policy's sampling rate.
     pub fn audit(&self, account: &str, message: &Published, draw: u64) -> Option<Audit> {
-        let statement = self
-            .statements
-            .iter()
-            .find(|statement| statement.audit().is_some())?;
+        let statement = self.statements.iter().find(|statement| statement.audit().is_some())?;
         let rule = statement.audit()?;
         let is_drawn = draw % 100 < u64::from(rule.percent);
         if !is_drawn || !statement.is_for(Direction::Inbound, account) {
@@ -67,11 +64,7 @@ impl Protection {
                 }
             }
         }
-        let is_noted = if found.is_empty() {
-            rule.no_findings
-        } else {
-            rule.findings
-        };
+        let is_noted = if found.is_empty() { rule.no_findings } else { rule.findings };
         is_noted.then(|| Audit(found.into_values().collect()))
     }
 }

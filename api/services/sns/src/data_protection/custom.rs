@@ -91,9 +91,5 @@ fn finder(identifier: &Value) -> Rejected<Finder> {
         check: |_| true,
         keywords: None,
     };
-    Ok(Finder {
-        name: name.to_owned(),
-        cost: COST,
-        forms: vec![form],
-    })
+    Ok(Finder { name: name.to_owned(), cost: COST, forms: vec![form] })
 }

@@ -51,9 +51,7 @@ impl AuditRule {
             Value::String(text) => text.parse().ok(),
             other => other.as_u64(),
         });
-        let number = number
-            .filter(|rate| *rate <= 99)
-            .and_then(|rate| u8::try_from(rate).ok());
+        let number = number.filter(|rate| *rate <= 99).and_then(|rate| u8::try_from(rate).ok());
         let goes = |name: &str| value.get(name).is_some_and(Value::is_object);
         let rule = AuditRule {
             percent: number.ok_or("Audit SampleRate must be an integer between 0 and 99")?,

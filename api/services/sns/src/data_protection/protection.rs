@@ -75,10 +75,7 @@ impl Protection {
         if statements.iter().filter(|one| one.audit().is_some()).count() > 1 {
             return Err("Policy must not have more than one Audit statement".to_owned());
         }
-        Ok(Protection {
-            statements,
-            finders,
-        })
+        Ok(Protection { statements, finders })
     }
 
     /// The rules for messages that an account publishes.

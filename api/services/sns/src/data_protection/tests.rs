@@ -55,18 +55,12 @@ fn rejection(policy: &Value) -> String {
 #[test]
 fn a_direction_is_looked_at_first() {
     let reason = "Statement DataDirection must be either Inbound or Outbound";
-    assert_eq!(
-        rejection(&json!({"Statement": [{"DataDirection": "Inbxound"}]})),
-        reason
-    );
+    assert_eq!(rejection(&json!({"Statement": [{"DataDirection": "Inbxound"}]})), reason);
     assert_eq!(rejection(&json!({"Statement": [1]})), reason);
     assert_eq!(rejection(&json!({})), "Policy must have a Statement");
     assert_eq!(rejection(&json!([])), "Policy is not valid JSON");
     let long = json!({"Name": "n".repeat(30_720)});
-    assert_eq!(
-        rejection(&long),
-        "Policy must not be longer than 30720 characters"
-    );
+    assert_eq!(rejection(&long), "Policy must not be longer than 30720 characters");
     assert_eq!(check(String::new()).as_deref(), Ok(""));
 }
 
@@ -95,18 +89,10 @@ fn what_breaks_a_rule_is_rejected() {
     for (place, value, reason) in [
         ("/Name", Value::Null, "Policy must have a Name"),
         ("/Description", json!(1), "Policy Description must be a string"),
-        (
-            "/Version",
-            json!("2012-10-17"),
-            "Policy Version must be 2021-06-01",
-        ),
+        ("/Version", json!("2012-10-17"), "Policy Version must be 2021-06-01"),
         ("/Statement", json!([]), "Policy must have a Statement"),
         ("/Statement/0/Sid", json!(1), "Statement Sid must be a string"),
-        (
-            "/Statement/0/Principal",
-            Value::Null,
-            "Statement Principal must be a list of strings",
-        ),
+        ("/Statement/0/Principal", Value::Null, "Statement Principal must be a list of strings"),
         (
             "/Statement/0/Principal",
             json!(["arn:aws:s3:::bucket"]),
@@ -117,19 +103,11 @@ fn what_breaks_a_rule_is_rejected() {
             json!([]),
             "Statement DataIdentifier must be a list of strings",
         ),
-        (
-            "/Statement/0/DataIdentifier",
-            json!(["Eid"]),
-            "Unknown data identifier Eid",
-        ),
+        ("/Statement/0/DataIdentifier", json!(["Eid"]), "Unknown data identifier Eid"),
         (operation, Value::Null, operations),
         (operation, json!({"Allow": {}}), operations),
         (operation, json!({"Deny": {}, "Audit": {}}), operations),
-        (
-            operation,
-            json!({"Deny": {"a": 1}}),
-            "Deny must be an empty object",
-        ),
+        (operation, json!({"Deny": {"a": 1}}), "Deny must be an empty object"),
         (operation, json!({"Deidentify": {}}), methods),
         (operation, mask(""), character),
         (operation, mask("##"), character),
@@ -151,15 +129,9 @@ fn a_policy_has_one_audit_of_what_comes_in() {
     let audit = json!({"Audit": {"SampleRate": 1, "FindingsDestination": {}}});
     let inbound = statement("Inbound", &[EMAIL], audit.clone());
     let two = policy([inbound.clone(), inbound]);
-    assert_eq!(
-        rejection(&two),
-        "Policy must not have more than one Audit statement"
-    );
+    assert_eq!(rejection(&two), "Policy must not have more than one Audit statement");
     let outbound = policy([statement("Outbound", &[EMAIL], audit)]);
-    assert_eq!(
-        rejection(&outbound),
-        "Audit is supported for Inbound statements only"
-    );
+    assert_eq!(rejection(&outbound), "Audit is supported for Inbound statements only");
 }
 
 fn with_custom(identifiers: Value) -> Value {
@@ -178,11 +150,7 @@ fn custom_identifiers_are_found() {
 
     let policy = with_custom(json!([{"Name": "EmployeeId", "Regex": "[^a]$"}]));
     let protection = Protection::parse(&policy.to_string()).unwrap();
-    assert_eq!(
-        judge(&protection, "aé"),
-        changed("a#"),
-        "a character is masked as a whole"
-    );
+    assert_eq!(judge(&protection, "aé"), changed("a#"), "a character is masked as a whole");
 }
 
 #[test]
@@ -196,10 +164,7 @@ fn a_search_that_exceeds_its_budget_denies_the_message() {
     assert_eq!(judged("[a-z]*X|a", "a".repeat(5_000)), Verdict::Denied);
     // The same expression reads these texts only once.
     assert_eq!(judged("[a-z]*X|a", "b".repeat(1 << 20)), Verdict::Unchanged);
-    assert_eq!(
-        judged("[a-z]*X|a", "a ".repeat(1 << 16)),
-        changed(&"# ".repeat(1 << 16))
-    );
+    assert_eq!(judged("[a-z]*X|a", "a ".repeat(1 << 16)), changed(&"# ".repeat(1 << 16)));
     assert_eq!(judged("a", "a".repeat((1 << 16) + 1)), Verdict::Denied);
     // An automaton with more states than its cache holds still gets through a text.
     let letters = (0..1_u32 << 12).map(|n| format!("{:b}", n.wrapping_mul(2_654_435_761)));
@@ -212,18 +177,11 @@ fn custom_identifiers_have_limits() {
     let one = |name: &str, regex: &str| json!([{"Name": name, "Regex": regex}]);
     let name = "Custom data identifier Name must have 1 to 128 letters, digits, _, or -";
     let regex = |reason: &str| format!("Custom data identifier a Regex {reason}");
-    let many: Vec<Value> = (0..11)
-        .map(|n| json!({"Name": format!("a{n}"), "Regex": "a"}))
-        .collect();
+    let many: Vec<Value> =
+        (0..11).map(|n| json!({"Name": format!("a{n}"), "Regex": "a"})).collect();
     for (identifiers, reason) in [
-        (
-            json!(1),
-            "Configuration CustomDataIdentifier must be a list".to_owned(),
-        ),
-        (
-            json!(many),
-            "Policy must not have more than 10 custom data identifiers".to_owned(),
-        ),
+        (json!(1), "Configuration CustomDataIdentifier must be a list".to_owned()),
+        (json!(many), "Policy must not have more than 10 custom data identifiers".to_owned()),
         (
             json!([{"Name": "a", "Regex": "a"}, {"Name": "a", "Regex": "b"}]),
             "Custom data identifier a is defined twice".to_owned(),
@@ -251,19 +209,12 @@ fn data_is_masked_redacted_or_denied() {
     let of = |operation: Value| protection([statement("Inbound", &[CARD, EMAIL], operation)]);
     let masked = "My credit card number is ################, my mail ################.";
     assert_eq!(judge(&of(mask("#")), TEXT), changed(masked));
-    assert_eq!(
-        judge(&of(redact()), TEXT),
-        changed("My credit card number is , my mail .")
-    );
+    assert_eq!(judge(&of(redact()), TEXT), changed("My credit card number is , my mail ."));
     assert_eq!(judge(&of(json!({"Deny": {}})), TEXT), Verdict::Denied);
     for operation in [mask("#"), redact(), json!({"Deny": {}})] {
         assert_eq!(judge(&of(operation), "Hello"), Verdict::Unchanged);
     }
-    assert_eq!(
-        judge(&of(redact()), " jane@example.com\n"),
-        Verdict::Denied,
-        "nothing is left"
-    );
+    assert_eq!(judge(&of(redact()), " jane@example.com\n"), Verdict::Denied, "nothing is left");
 }
 
 #[test]
@@ -353,11 +304,7 @@ fn audits_note_places_and_no_data() {
             {"name": "EmailAddress", "count": 1, "detections": [{"start": 51, "end": 67}]},
         ])
     );
-    assert_eq!(
-        findings.audit(ACCOUNT, &with, 130),
-        None,
-        "it is not one of 30 in 100"
-    );
+    assert_eq!(findings.audit(ACCOUNT, &with, 130), None, "it is not one of 30 in 100");
     assert_eq!(findings.audit(ACCOUNT, &without, 0), None);
     let no_findings = of("NoFindingsDestination");
     assert_eq!(no_findings.audit(ACCOUNT, &with, 0), None);

@@ -37,9 +37,7 @@ pub struct RequestPolicy {
 
 impl Default for RequestPolicy {
     fn default() -> RequestPolicy {
-        RequestPolicy {
-            header_content_type: "text/plain; charset=UTF-8".to_owned(),
-        }
+        RequestPolicy { header_content_type: "text/plain; charset=UTF-8".to_owned() }
     }
 }
 
@@ -60,8 +58,6 @@ impl RequestPolicy {
             return Err(members.reject(rejection));
         }
         members.finish()?;
-        Ok(RequestPolicy {
-            header_content_type: text,
-        })
+        Ok(RequestPolicy { header_content_type: text })
     }
 }

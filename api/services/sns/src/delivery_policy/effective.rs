@@ -30,10 +30,7 @@ impl EffectivePolicy {
         };
         let healthy = own.healthy_retry_policy.or(topic.default_healthy_retry_policy);
         let sickly = own.sickly_retry_policy.or(topic.default_sickly_retry_policy);
-        let request = own
-            .request_policy
-            .as_ref()
-            .or(topic.default_request_policy.as_ref());
+        let request = own.request_policy.as_ref().or(topic.default_request_policy.as_ref());
         EffectivePolicy {
             healthy_retry_policy: healthy.map(|given| given.effective).unwrap_or_default(),
             sickly_retry_policy: sickly.map(|given| given.effective),

@@ -48,13 +48,9 @@ impl GivenRetryPolicy {
         let Some(members) = members else {
             return Ok(None);
         };
-        let [max_delay, no_delay, min_delay, backoff] = [
-            "numMaxDelayRetries",
-            "numNoDelayRetries",
-            "numMinDelayRetries",
-            "backoffFunction",
-        ]
-        .map(|name| members.has(name));
+        let [max_delay, no_delay, min_delay, backoff] =
+            ["numMaxDelayRetries", "numNoDelayRetries", "numMinDelayRetries", "backoffFunction"]
+                .map(|name| members.has(name));
         let all = GivenRetryPolicy::from(RetryPolicy::read(members)?);
         Ok(Some(GivenRetryPolicy {
             num_max_delay_retries: absent.unless(max_delay, all.num_max_delay_retries),

@@ -48,9 +48,7 @@ impl ThrottlePolicy {
             return Err(rate.reject("must be >= 1"));
         }
         members.finish()?;
-        Ok(ThrottlePolicy {
-            max_receives_per_second: rate.within(1, u32::MAX)?,
-        })
+        Ok(ThrottlePolicy { max_receives_per_second: rate.within(1, u32::MAX)? })
     }
 }
 

@@ -36,10 +36,7 @@ impl Members {
     pub(super) fn parse(text: &str) -> Result<Members, InvalidPolicy> {
         let map = parsing::json(text);
         let map = map.map_err(|error| InvalidPolicy(format!("Invalid JSON: {error}")))?;
-        Ok(Members {
-            path: String::new(),
-            map,
-        })
+        Ok(Members { path: String::new(), map })
     }
 
     /// Whether a member is unread and not `null`.
@@ -151,7 +148,5 @@ fn mismatch(path: &str, expected: &str, value: &Value) -> InvalidPolicy {
         Value::Array(_) => "an array",
         Value::Object(_) => "an object",
     };
-    InvalidPolicy(format!(
-        "{path} type mismatch, expecting {expected}, received {received}"
-    ))
+    InvalidPolicy(format!("{path} type mismatch, expecting {expected}, received {received}"))
 }

@@ -63,14 +63,8 @@ fn bad_policies_are_rejected_in_the_words_of_aws() {
     let retry = |members: &str| format!(r#"{{"healthyRetryPolicy":{{{members}}}}}"#);
     for (text, rejection) in [
         (r#"{"nope":1}"#.to_owned(), "Unexpected JSON member: nope"),
-        (
-            retry(r#""minDelayTarget":0"#),
-            "healthyRetryPolicy.numRetries must be specified",
-        ),
-        (
-            retry(r#""numRetries":101"#),
-            "healthyRetryPolicy.minDelayTarget must be specified",
-        ),
+        (retry(r#""minDelayTarget":0"#), "healthyRetryPolicy.numRetries must be specified"),
+        (retry(r#""numRetries":101"#), "healthyRetryPolicy.minDelayTarget must be specified"),
         (
             retry(r#""numRetries":"3""#),
             "healthyRetryPolicy.numRetries type mismatch, expecting integer, received a string",
@@ -174,10 +168,7 @@ fn defaults_are_shown_in_the_effective_policy_only() {
         EffectivePolicy::of(&topic, &SubscriptionPolicy::default()).to_json(),
         EffectivePolicy::of(&TopicPolicy::default(), &own).to_json(),
     ] {
-        assert!(
-            effective.contains(&format!("{{{given},{defaults}}}")),
-            "{effective}"
-        );
+        assert!(effective.contains(&format!("{{{given},{defaults}}}")), "{effective}");
     }
 }
 
@@ -199,10 +190,7 @@ fn a_subscription_overrides_its_topic_unless_the_topic_forbids_it() {
         (&TopicPolicy::default(), &SubscriptionPolicy::default(), None),
     ] {
         let effective = EffectivePolicy::of(topic, own);
-        assert_eq!(
-            effective.throttle_policy.map(|it| it.max_receives_per_second),
-            rate
-        );
+        assert_eq!(effective.throttle_policy.map(|it| it.max_receives_per_second), rate);
         assert_eq!(effective.healthy_retry_policy, RetryPolicy::default());
     }
 }

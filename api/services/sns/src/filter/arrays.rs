@@ -81,10 +81,7 @@ impl Coverage {
     fn of_values(conditions: Set, wanted: Set) -> Coverage {
         let present = conditions & !wanted;
         let subsets = (0..=wanted).filter(|set| set & !(conditions & wanted) == 0);
-        Coverage {
-            sets: subsets.fold(0, |sets, set| sets | 1 << (set | present)),
-            present,
-        }
+        Coverage { sets: subsets.fold(0, |sets, set| sets | 1 << (set | present)), present }
     }
 
     /// The coverage of two parts which may be used together.
@@ -95,18 +92,12 @@ impl Coverage {
                 sets |= 1 << (one | another);
             }
         }
-        Coverage {
-            sets,
-            present: self.present | other.present,
-        }
+        Coverage { sets, present: self.present | other.present }
     }
 
     /// The coverage of two elements of which one may be used.
     fn or(self, other: Coverage) -> Coverage {
-        Coverage {
-            sets: self.sets | other.sets,
-            present: self.present | other.present,
-        }
+        Coverage { sets: self.sets | other.sets, present: self.present | other.present }
     }
 
     /// The coverage of an array, from the combined coverage of its elements. An absence is judged

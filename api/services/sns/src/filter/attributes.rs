@@ -29,11 +29,7 @@ pub(super) fn read<'a>(
             unmatched = Unmatched::InvalidAttributes;
             vec![Value::Opaque]
         });
-        let field = |value| Field {
-            key,
-            value,
-            element: ROOT,
-        };
+        let field = |value| Field { key, value, element: ROOT };
         fields.values.extend(values.into_iter().map(field));
     }
     Ok((fields, unmatched))

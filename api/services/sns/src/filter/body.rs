@@ -22,18 +22,9 @@ pub(super) fn read<'a>(body: &'a [u8], keys: &Keys) -> Option<Fields<'a>> {
     if !body.trim_ascii_start().starts_with(b"{") {
         return None;
     }
-    let mut reader = Reader {
-        keys,
-        path: String::new(),
-        fields: Fields::default(),
-        arrays: 0,
-    };
+    let mut reader = Reader { keys, path: String::new(), fields: Fields::default(), arrays: 0 };
     let mut json = serde_json::Deserializer::from_slice(body);
-    let root = ValueReader {
-        reader: &mut reader,
-        element: ROOT,
-        array: None,
-    };
+    let root = ValueReader { reader: &mut reader, element: ROOT, array: None };
     root.deserialize(&mut json).ok()?;
     json.end().ok()?;
     Some(reader.fields)
@@ -74,11 +65,7 @@ impl<'a> ValueReader<'_, '_, 'a> {
             return;
         };
         let element = self.element;
-        self.reader.fields.values.push(Field {
-            key,
-            value,
-            element,
-        });
+        self.reader.fields.values.push(Field { key, value, element });
     }
 }
 
@@ -138,11 +125,7 @@ impl<'de> Visitor<'de> for ValueReader<'_, '_, 'de> {
         self.reader.arrays += 1;
         loop {
             let reader = &mut *self.reader;
-            let item = items.next_element_seed(ValueReader {
-                reader,
-                element,
-                array,
-            })?;
+            let item = items.next_element_seed(ValueReader { reader, element, array })?;
             if item.is_none() {
                 return Ok(());
             }
@@ -159,11 +142,7 @@ impl<'de> Visitor<'de> for ValueReader<'_, '_, 'de> {
         while members.next_key_seed(Step(&mut self.reader.path))?.is_some() {
             if self.reader.keys.have_prefix(&self.reader.path) {
                 let reader = &mut *self.reader;
-                members.next_value_seed(ValueReader {
-                    reader,
-                    element,
-                    array: None,
-                })?;
+                members.next_value_seed(ValueReader { reader, element, array: None })?;
             } else {
                 members.next_value::<IgnoredAny>()?;
             }

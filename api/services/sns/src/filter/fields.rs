@@ -91,13 +91,7 @@ impl<'a> Fields<'a> {
 
 impl Default for Fields<'_> {
     fn default() -> Self {
-        let root = Element {
-            array: 0,
-            parent: ROOT,
-        };
-        Fields {
-            values: Vec::new(),
-            elements: vec![root],
-        }
+        let root = Element { array: 0, parent: ROOT };
+        Fields { values: Vec::new(), elements: vec![root] }
     }
 }

@@ -65,11 +65,7 @@ impl Index {
     /// Adds a branch of a policy.
     pub(super) fn add(&mut self, policy: PolicyId, branch: &Branch) {
         let id = self.branches.len();
-        let mut compiled = Compiled {
-            policy,
-            conditions: Vec::new(),
-            on_values: 0,
-        };
+        let mut compiled = Compiled { policy, conditions: Vec::new(), on_values: 0 };
         for (position, condition) in branch.iter().enumerate() {
             let condition_id = self.condition(condition);
             compiled.conditions.push(condition_id);
@@ -162,10 +158,7 @@ impl Index {
             let (key, condition) = &self.conditions[*id];
             let values = fields.at(*key).iter();
             let found = values.filter(|field| condition.finds(&field.value));
-            found.map(move |field| Place {
-                condition: position,
-                element: field.element,
-            })
+            found.map(move |field| Place { condition: position, element: field.element })
         });
         arrays::agree(&fields.elements, branch.on_values, places)
     }

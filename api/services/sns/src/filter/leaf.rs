@@ -28,13 +28,7 @@ impl Leaf {
         depth: usize,
         array: &[Node<'_>],
     ) -> Result<Leaf, PolicyError> {
-        let mut leaf = Leaf {
-            path,
-            depth,
-            length: array.len(),
-            tests: Vec::new(),
-            absence: false,
-        };
+        let mut leaf = Leaf { path, depth, length: array.len(), tests: Vec::new(), absence: false };
         for element in array {
             match operators::read(element)? {
                 Element::Value(test) => leaf.tests.push(test),

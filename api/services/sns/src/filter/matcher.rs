@@ -71,10 +71,7 @@ impl<T: Copy + Ord> Matcher<T> {
         let (by_attributes, by_body) = policies
             .into_iter()
             .partition::<Vec<_>, _>(|(_, policy)| policy.scope() == Scope::MessageAttributes);
-        Matcher {
-            by_attributes: Group::new(&by_attributes),
-            by_body: Group::new(&by_body),
-        }
+        Matcher { by_attributes: Group::new(&by_attributes), by_body: Group::new(&by_body) }
     }
 
     /// The subscriptions that get a message, in ascending order.
@@ -86,10 +83,7 @@ impl<T: Copy + Ord> Matcher<T> {
     ///
     /// The body is parsed once, and only if there is a policy of scope `MessageBody`.
     pub fn filter(&self, message: &Published<'_>) -> Filtered<T> {
-        let mut filtered = Filtered {
-            matching: Vec::new(),
-            unmatched: BTreeMap::new(),
-        };
+        let mut filtered = Filtered { matching: Vec::new(), unmatched: BTreeMap::new() };
         if self.by_attributes.size > 0 {
             let fields = attributes::read(message.attributes, self.by_attributes.index.keys());
             self.by_attributes.filter(fields, &mut filtered);
@@ -97,8 +91,7 @@ impl<T: Copy + Ord> Matcher<T> {
         if self.by_body.size > 0 {
             let fields = body::read(message.body, self.by_body.index.keys());
             let fields = fields.map(|fields| (fields, Unmatched::ByBody));
-            self.by_body
-                .filter(fields.ok_or(Unmatched::InvalidBody), &mut filtered);
+            self.by_body.filter(fields.ok_or(Unmatched::InvalidBody), &mut filtered);
         }
         filtered.matching.sort_unstable();
         filtered
@@ -109,20 +102,13 @@ impl<T: Copy> Group<T> {
     fn new(policies: &[(T, &FilterPolicy)]) -> Group<T> {
         let mut different = BTreeMap::<_, Vec<T>>::new();
         for (subscription, policy) in policies {
-            different
-                .entry(policy.branches())
-                .or_default()
-                .push(*subscription);
+            different.entry(policy.branches()).or_default().push(*subscription);
         }
         let mut index = Index::default();
         for (id, branches) in different.keys().enumerate() {
             branches.iter().for_each(|branch| index.add(id, branch));
         }
-        Group {
-            index,
-            subscriptions: different.into_values().collect(),
-            size: policies.len(),
-        }
+        Group { index, subscriptions: different.into_values().collect(), size: policies.len() }
     }
 
     /// Adds the results of this scope's policies. A message without fields matches nothing.

@@ -81,16 +81,11 @@ impl FilterPolicy {
         let mut failed: BTreeSet<&Arc<Condition>> = self.branches.iter().flatten().collect();
         failed.retain(|&condition| {
             let branches = BTreeSet::from([vec![condition.clone()]]);
-            !matches(&FilterPolicy {
-                scope: self.scope,
-                branches,
-            })
+            !matches(&FilterPolicy { scope: self.scope, branches })
         });
         let keys = self.branches.iter().map(|branch| {
             let failed = branch.iter().filter(|condition| failed.contains(condition));
-            failed
-                .map(|condition| condition.path.as_str())
-                .collect::<Vec<_>>()
+            failed.map(|condition| condition.path.as_str()).collect::<Vec<_>>()
         });
         keys.min_by_key(Vec::len).unwrap_or_default()
     }
@@ -142,11 +137,8 @@ impl Reader {
                     "{key} is Ruler reserved fieldName which cannot be used inside $or."
                 )));
             }
-            let path = if place.path.is_empty() {
-                key.clone()
-            } else {
-                format!("{}.{key}", place.path)
-            };
+            let path =
+                if place.path.is_empty() { key.clone() } else { format!("{}.{key}", place.path) };
             self.path_bytes += path.len();
             limits::check_paths(self.path_bytes)?;
             let depth = place.depth + 1;
@@ -155,14 +147,7 @@ impl Reader {
                 Node::Object(members) => {
                     self.is_nested = true;
                     let path = &path;
-                    self.object(
-                        members,
-                        Place {
-                            path,
-                            depth,
-                            ..place
-                        },
-                    )?;
+                    self.object(members, Place { path, depth, ..place })?;
                 }
                 Node::Value(_) => {
                     let reason = format!("\"{key}\" must be an object or an array");

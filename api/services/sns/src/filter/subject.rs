@@ -16,11 +16,7 @@ pub(super) struct Subject<'a> {
 impl<'a> Subject<'a> {
     /// Puts a value under test.
     pub(super) fn new(value: &'a Value<'a>) -> Subject<'a> {
-        Subject {
-            value,
-            lower_case: OnceCell::new(),
-            address: OnceCell::new(),
-        }
+        Subject { value, lower_case: OnceCell::new(), address: OnceCell::new() }
     }
 
     /// A string's text in lower case.

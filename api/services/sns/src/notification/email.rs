@@ -50,9 +50,6 @@ impl Confirmation<'_> {
                 ),
             ),
         };
-        Email {
-            subject: subject.to_owned(),
-            text,
-        }
+        Email { subject: subject.to_owned(), text }
     }
 }

@@ -45,10 +45,7 @@ impl Notification<'_> {
             signer.write(&self.string_to_sign(), &mut object);
         }
         object.name("UnsubscribeURL");
-        Envelope {
-            head: object.into_open().into(),
-            tail: tail(self.attributes).into(),
-        }
+        Envelope { head: object.into_open().into(), tail: tail(self.attributes).into() }
     }
 
     /// The string to sign.

@@ -30,31 +30,19 @@ fn id() -> MessageId {
 }
 
 fn attribute(name: &str, data_type: &str, value: &'static [u8]) -> MessageAttribute {
-    MessageAttribute {
-        name: name.to_owned(),
-        data_type: data_type.to_owned(),
-        value: value.into(),
-    }
+    MessageAttribute { name: name.to_owned(), data_type: data_type.to_owned(), value: value.into() }
 }
 
 fn signer(sign: &dyn Fn(&str) -> String) -> Signer<'_> {
-    Signer {
-        version: SignatureVersion::Sha1,
-        certificate_url: CERTIFICATE,
-        sign,
-    }
+    Signer { version: SignatureVersion::Sha1, certificate_url: CERTIFICATE, sign }
 }
 
 #[test]
 fn a_notification_is_laid_out_as_on_aws() {
-    let attributes = [
-        attribute("colour", "String", b"red"),
-        attribute("picture", "Binary.png", &[0xfb, 0xff]),
-    ];
+    let attributes =
+        [attribute("colour", "String", b"red"), attribute("picture", "Binary.png", &[0xfb, 0xff])];
     let signer = signer(&|_| "EXAMPLEw6JRN".to_owned());
-    let body = notification(&attributes)
-        .envelope(Some(&signer))
-        .for_subscriber(UNSUBSCRIBE);
+    let body = notification(&attributes).envelope(Some(&signer)).for_subscriber(UNSUBSCRIBE);
     let golden = include_str!("golden/notification.json");
     assert_eq!(std::str::from_utf8(&body).unwrap(), golden.trim_end());
     let parsed: serde_json::Value = serde_json::from_slice(&body).unwrap();
@@ -97,10 +85,7 @@ fn the_signed_text_of_a_notification_has_its_subject_if_there_is_one() {
         TopicArn\narn:aws:sns:us-west-2:123456789012:MyTopic\n\
         Type\nNotification\n";
     assert_eq!(with.string_to_sign(), signed);
-    let without = Notification {
-        subject: None,
-        ..with
-    };
+    let without = Notification { subject: None, ..with };
     let signed = signed.replace("Subject\nMy First Message\n", "");
     assert_eq!(without.string_to_sign(), signed);
 }
@@ -108,9 +93,7 @@ fn the_signed_text_of_a_notification_has_its_subject_if_there_is_one() {
 #[test]
 fn confirmations_are_laid_out_as_on_aws() {
     let subscribe = ConfirmationKind::Subscribe;
-    let unsubscribe = ConfirmationKind::Unsubscribe {
-        subscription_arn: SUBSCRIPTION,
-    };
+    let unsubscribe = ConfirmationKind::Unsubscribe { subscription_arn: SUBSCRIPTION };
     for (kind, golden) in [
         (subscribe, include_str!("golden/subscription_confirmation.json")),
         (unsubscribe, include_str!("golden/unsubscribe_confirmation.json")),
@@ -125,15 +108,8 @@ fn confirmations_are_laid_out_as_on_aws() {
         };
         let body = confirmation.body(&signer(&|_| "EXAMPLEpH+DcEwjA".to_owned()));
         assert_eq!(std::str::from_utf8(&body).unwrap(), golden.trim_end());
-        let members = [
-            "Message",
-            "MessageId",
-            "SubscribeURL",
-            "Timestamp",
-            "Token",
-            "TopicArn",
-            "Type",
-        ];
+        let members =
+            ["Message", "MessageId", "SubscribeURL", "Timestamp", "Token", "TopicArn", "Type"];
         let parsed: serde_json::Value = serde_json::from_slice(&body).unwrap();
         let signed = members.map(|name| format!("{name}\n{}\n", parsed[name].as_str().unwrap()));
         assert_eq!(confirmation.string_to_sign(), signed.concat());
@@ -152,10 +128,7 @@ fn headers_describe_the_message() {
     };
     let map = headers.to_map().unwrap();
     assert_eq!(map["x-amz-sns-message-type"], "Notification");
-    assert_eq!(
-        map["x-amz-sns-message-id"],
-        "22b80b92-fdea-4c2c-8f9d-bdfb0c7bf324"
-    );
+    assert_eq!(map["x-amz-sns-message-id"], "22b80b92-fdea-4c2c-8f9d-bdfb0c7bf324");
     assert_eq!(map["x-amz-sns-topic-arn"], TOPIC);
     assert_eq!(map["x-amz-sns-subscription-arn"], SUBSCRIPTION);
     assert_eq!(map["content-type"], "text/plain; charset=UTF-8");
@@ -164,11 +137,7 @@ fn headers_describe_the_message() {
     assert_eq!(map["connection"], "Keep-Alive");
     assert!(!map.contains_key("x-amz-sns-rawdelivery"));
 
-    let raw = Headers {
-        is_raw: true,
-        content_type: Some("application/json"),
-        ..headers
-    };
+    let raw = Headers { is_raw: true, content_type: Some("application/json"), ..headers };
     let map = raw.to_map().unwrap();
     assert_eq!(map["x-amz-sns-rawdelivery"], "true");
     assert_eq!(map["content-type"], "application/json");

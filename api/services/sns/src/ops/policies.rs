@@ -140,10 +140,7 @@ pub mod put_data_protection_policy {
         fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
             let topic = wire::resource(wire.resource_arn, caller)?;
             let policy = wire::required(wire.data_protection_policy, "dataProtectionPolicy")?;
-            Ok(Input {
-                topic,
-                policy: data_protection::check(policy)?,
-            })
+            Ok(Input { topic, policy: data_protection::check(policy)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {

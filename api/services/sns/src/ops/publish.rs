@@ -79,10 +79,7 @@ impl protocol::Input for Input {
             message_group_id: wire.message_group_id,
             only_key: target.only_key(),
         };
-        Ok(Input {
-            target,
-            message: Published::check(message, "")?,
-        })
+        Ok(Input { target, message: Published::check(message, "")? })
     }
 
     fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -105,9 +102,9 @@ fn check_target(
             "TopicArn",
             "Both TopicArn and TargetArn specified. Use only one or the other.",
         )),
-        (Some(_), _, Some(_)) | (_, Some(_), Some(_)) => Err(invalid(
-            "Only one of TopicArn, TargetArn or PhoneNumber can be specified",
-        )),
+        (Some(_), _, Some(_)) | (_, Some(_), Some(_)) => {
+            Err(invalid("Only one of TopicArn, TargetArn or PhoneNumber can be specified"))
+        }
         (Some(topic), None, None) => {
             TopicRef::parse(Some(&topic), "TopicArn", caller).map(Target::Topic)
         }
@@ -142,9 +139,6 @@ pub struct Output {
 impl Output {
     /// The output for a message that was published directly to an endpoint.
     pub fn alone(message_id: MessageId) -> Output {
-        Output {
-            message_id,
-            sequence_number: None,
-        }
+        Output { message_id, sequence_number: None }
     }
 }

@@ -201,19 +201,13 @@ pub mod list_subscriptions {
         type Wire = Wire;
 
         fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
-            let list = [
-                "ListSubscriptions",
-                caller.region.as_str(),
-                caller.account.as_str(),
-            ];
+            let list = ["ListSubscriptions", caller.region.as_str(), caller.account.as_str()];
             // Anyone can compute a token, and the listing resumes at its topic.
             let is_own = |last: &SubscriptionRef| {
                 last.topic.account == caller.account && last.topic.region == caller.region
             };
             let read = |arn: &str| SubscriptionRef::read(arn).filter(is_own);
-            Ok(Input {
-                page: Page::check(wire.next_token, &list, read)?,
-            })
+            Ok(Input { page: Page::check(wire.next_token, &list, read)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -365,10 +359,7 @@ pub mod set_subscription_attributes {
             let subscription = SubscriptionRef::parse(wire.subscription_arn.as_deref(), caller)?;
             let fifo = subscription.topic.name.is_fifo();
             let change = Change::check(wire.attribute_name, wire.attribute_value, fifo)?;
-            Ok(Input {
-                subscription,
-                change,
-            })
+            Ok(Input { subscription, change })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {

@@ -99,9 +99,7 @@ pub mod list_tags_for_resource {
         type Wire = OnlyResource;
 
         fn check(wire: OnlyResource, caller: &Caller) -> Result<Input, ApiError> {
-            Ok(Input {
-                topic: wire.topic(caller)?,
-            })
+            Ok(Input { topic: wire.topic(caller)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -119,9 +117,7 @@ pub mod list_tags_for_resource {
     impl Output {
         /// The tags, sorted by key.
         pub fn new(tags: Tags) -> Output {
-            Output {
-                tags: to_list(tags),
-            }
+            Output { tags: to_list(tags) }
         }
     }
 }

@@ -84,9 +84,7 @@ pub mod delete_topic {
         type Wire = OnlyTopic;
 
         fn check(wire: OnlyTopic, caller: &Caller) -> Result<Input, ApiError> {
-            Ok(Input {
-                topic: wire.topic(caller)?,
-            })
+            Ok(Input { topic: wire.topic(caller)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -119,9 +117,7 @@ pub mod list_topics {
 
         fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
             let list = ["ListTopics", caller.region.as_str(), caller.account.as_str()];
-            Ok(Input {
-                page: Page::check(wire.next_token, &list, TopicName::parse)?,
-            })
+            Ok(Input { page: Page::check(wire.next_token, &list, TopicName::parse)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {

@@ -39,9 +39,7 @@ impl ApplicationAttributes {
         let mut checked = check(given, &application.account)?;
         checked.retain(|_, value| !value.is_empty());
         check_credentials(&checked, application)?;
-        checked
-            .entry(ENABLED.to_owned())
-            .or_insert_with(|| "true".to_owned());
+        checked.entry(ENABLED.to_owned()).or_insert_with(|| "true".to_owned());
         Ok(ApplicationAttributes(checked))
     }
 
@@ -82,11 +80,7 @@ impl fmt::Debug for ApplicationAttributes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let hidden = |name: &str| matches!(name, CREDENTIAL | PRINCIPAL);
         let shown = |(name, value)| {
-            if hidden(name) {
-                (name, "...")
-            } else {
-                (name, value)
-            }
+            if hidden(name) { (name, "...") } else { (name, value) }
         };
         let attributes = self.0.iter();
         let attributes = attributes.map(|(name, value)| (name.as_str(), value.as_str()));
@@ -270,11 +264,7 @@ mod tests {
                 &[principal],
                 "PlatformPrincipal attribute provided without PlatformCredential",
             ),
-            (
-                "APNS",
-                &[credential, principal, (TEAM_ID, "TEAM456789")],
-                MISSING_OF_KEY,
-            ),
+            ("APNS", &[credential, principal, (TEAM_ID, "TEAM456789")], MISSING_OF_KEY),
             ("APNS", &[credential, (PRINCIPAL, "x")], invalid),
             ("GCM", &[credential, principal], invalid),
             ("GCM", &[(CREDENTIAL, "AAAAold-server-key")], invalid),
@@ -318,9 +308,7 @@ mod tests {
             (BUNDLE_ID, "com.example.shop"),
             ("EventDeliveryFailure", TOPIC),
         ];
-        let current = ApplicationAttributes::of_new(map(&key), &apns)
-            .unwrap()
-            .into_map();
+        let current = ApplicationAttributes::of_new(map(&key), &apns).unwrap().into_map();
         let change = |given: &[(&str, &str)], current: &Map| {
             let change = ApplicationAttributes::of_change(map(given), &apns).unwrap();
             change.apply_to(current)
@@ -328,17 +316,11 @@ mod tests {
         let disabled = change(&[(ENABLED, "False"), ("EventDeliveryFailure", "")], &current);
         let settings = ApplicationSettings::of(&disabled);
         assert!(!settings.enabled);
-        assert!(matches!(
-            settings.credentials,
-            Some(Credentials::SigningKey { .. })
-        ));
+        assert!(matches!(settings.credentials, Some(Credentials::SigningKey { .. })));
         assert!(!disabled.contains_key("EventDeliveryFailure"));
         let certificate = change(&[(CREDENTIAL, KEY), (PRINCIPAL, CERTIFICATE)], &disabled);
         let settings = ApplicationSettings::of(&certificate);
-        assert!(matches!(
-            settings.credentials,
-            Some(Credentials::Certificate { .. })
-        ));
+        assert!(matches!(settings.credentials, Some(Credentials::Certificate { .. })));
         assert!(!certificate.contains_key(TEAM_ID));
     }
 }

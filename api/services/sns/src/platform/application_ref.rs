@@ -196,10 +196,7 @@ mod tests {
         for (name, reason) in [
             ("", "cannot be empty"),
             (long.as_str(), "must be at most 256 characters long"),
-            (
-                "@name",
-                "must contain only characters 'a'-'z', 'A'-'Z', '0'-'9', '_', '-', and '.'",
-            ),
+            ("@name", "must contain only characters 'a'-'z', 'A'-'Z', '0'-'9', '_', '-', and '.'"),
         ] {
             let rejection = ApplicationName::check(name).unwrap_err();
             let message = format!("Invalid parameter: {name} Reason: {reason}");

@@ -32,11 +32,7 @@ impl EndpointRef {
     /// The endpoint of an application.
     pub fn new(application: ApplicationRef, id: MessageId) -> EndpointRef {
         let ApplicationRef { platform, name, .. } = &application;
-        EndpointRef {
-            resource: format!("{KIND}{platform}/{name}/{id}"),
-            application,
-            id,
-        }
+        EndpointRef { resource: format!("{KIND}{platform}/{name}/{id}"), application, id }
     }
 
     /// Whether an ARN is meant to be one.
@@ -87,10 +83,7 @@ impl EndpointRef {
 
     /// The endpoint's ARN.
     pub fn arn(&self) -> Arn<'_> {
-        Arn {
-            resource: &self.resource,
-            ..self.application.arn()
-        }
+        Arn { resource: &self.resource, ..self.application.arn() }
     }
 }
 
@@ -137,10 +130,7 @@ mod tests {
             access_key: Some("test".to_owned()),
         };
         for (resource, reason) in [
-            (
-                "app/GCM/app",
-                "Wrong number of slashes in relative portion of the ARN.",
-            ),
+            ("app/GCM/app", "Wrong number of slashes in relative portion of the ARN."),
             (
                 "endpoint/GCM/app/1",
                 "ARN specifies an invalid endpointId: UUID must be encoded in exactly 36 \

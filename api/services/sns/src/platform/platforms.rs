@@ -74,10 +74,7 @@ impl Platform {
     /// Whether it is one of Apple's.
     pub(crate) fn is_apple(self) -> bool {
         use Platform::{Apns, ApnsSandbox, ApnsVoip, ApnsVoipSandbox, Macos, MacosSandbox};
-        matches!(
-            self,
-            Apns | ApnsSandbox | ApnsVoip | ApnsVoipSandbox | Macos | MacosSandbox
-        )
+        matches!(self, Apns | ApnsSandbox | ApnsVoip | ApnsVoipSandbox | Macos | MacosSandbox)
     }
 
     /// Whether its apps are under development. Apple has another host for them.
@@ -120,9 +117,6 @@ mod tests {
             assert_eq!(Platform::of_new(platform.as_str()), Ok(platform));
         }
         let error = Platform::of_new("AAA").unwrap_err();
-        assert_eq!(
-            error.message(),
-            "Invalid parameter: Platform Reason: AAA is not supported"
-        );
+        assert_eq!(error.message(), "Invalid parameter: Platform Reason: AAA is not supported");
     }
 }

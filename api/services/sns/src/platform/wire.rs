@@ -38,10 +38,7 @@ impl OnlyEndpoint {
 /// The member `Attributes` where it is required. A form cannot distinguish an empty map from a
 /// missing one.
 pub(super) fn attributes(attributes: Option<Map>) -> Result<Map, ApiError> {
-    required(
-        attributes.filter(|attributes| !attributes.is_empty()),
-        "attributes",
-    )
+    required(attributes.filter(|attributes| !attributes.is_empty()), "attributes")
 }
 
 /// The application that `PlatformApplicationArn` names.

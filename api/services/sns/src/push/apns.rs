@@ -57,21 +57,12 @@ pub fn request(
     let push_type = own("PUSH_TYPE").unwrap_or_else(|| push_type.to_owned());
     // Apple rejects high priority for background notifications.
     let priority = if push_type == "background" { "5" } else { "10" };
-    let topic = bundle_id.map(|id| {
-        if is_call {
-            format!("{id}.voip")
-        } else {
-            id.to_owned()
-        }
-    });
+    let topic = bundle_id.map(|id| if is_call { format!("{id}.voip") } else { id.to_owned() });
     let headers = [
         ("apns-topic", own("TOPIC").or(topic)),
         ("apns-priority", own("PRIORITY").or(Some(priority.to_owned()))),
         ("apns-push-type", Some(push_type)),
-        (
-            "apns-expiration",
-            Some(expiration(platform, published, message).to_string()),
-        ),
+        ("apns-expiration", Some(expiration(platform, published, message).to_string())),
         ("apns-collapse-id", own("COLLAPSE_ID")),
     ];
     let headers = headers.into_iter();
@@ -138,10 +129,7 @@ pub struct ApnsClaims<'a> {
 
 /// The claims of a team.
 pub fn claims(team_id: &str, now: Timestamp) -> ApnsClaims<'_> {
-    ApnsClaims {
-        iss: team_id,
-        iat: now.as_millis() / 1000,
-    }
+    ApnsClaims { iss: team_id, iat: now.as_millis() / 1000 }
 }
 
 #[cfg(test)]
@@ -156,11 +144,7 @@ mod tests {
         structured: bool,
         attributes: &[MessageAttribute],
     ) -> ApnsRequest {
-        let message = Message {
-            text,
-            structured,
-            attributes,
-        };
+        let message = Message { text, structured, attributes };
         let published = Timestamp::from_millis(1_000_500).unwrap();
         request(platform, Some("com.example.shop"), "0a1b", published, &message)
     }
@@ -219,10 +203,7 @@ mod tests {
             "topic=com.example.other priority=1 push-type=background expiration=0 \
              collapse-id=deals"
         );
-        let broken = [
-            attribute("APNS.COLLAPSE_ID", "a\r\nb"),
-            attribute("APNS.TTL", "60"),
-        ];
+        let broken = [attribute("APNS.COLLAPSE_ID", "a\r\nb"), attribute("APNS.TTL", "60")];
         let sent = send(Platform::Apns, "a", false, &broken);
         assert!(headers(&sent).ends_with("expiration=1060"), "{sent:?}");
     }
@@ -250,11 +231,9 @@ mod tests {
         ] {
             assert_eq!(of(status, reason), PushOutcome::Retry(reason.to_owned()));
         }
-        for (status, reason) in [
-            (403, "InvalidProviderToken"),
-            (413, "PayloadTooLarge"),
-            (400, "BadTopic"),
-        ] {
+        for (status, reason) in
+            [(403, "InvalidProviderToken"), (413, "PayloadTooLarge"), (400, "BadTopic")]
+        {
             assert_eq!(of(status, reason), PushOutcome::Rejected(reason.to_owned()));
         }
         assert_eq!(outcome(502, b""), PushOutcome::Retry("status 502".to_owned()));

@@ -87,11 +87,7 @@ mod tests {
             attribute("APNS_SANDBOX.TTL", "soon"),
             attribute("FCM.TTL", "30"),
         ];
-        let message = Message {
-            text: "a",
-            structured: false,
-            attributes: &attributes,
-        };
+        let message = Message { text: "a", structured: false, attributes: &attributes };
         for (platform, ttl) in [
             (Platform::Apns, Some(60)),
             (Platform::ApnsSandbox, None),
@@ -101,10 +97,7 @@ mod tests {
             assert_eq!(message.ttl_seconds(platform), ttl, "{platform}");
         }
         let both = [attribute("FCM.TTL", "30"), attribute("GCM.TTL", "20")];
-        let message = Message {
-            attributes: &both,
-            ..message
-        };
+        let message = Message { attributes: &both, ..message };
         assert_eq!(message.ttl_seconds(Platform::Gcm), Some(20));
     }
 }

@@ -24,9 +24,8 @@ fn authorization(url: &str, challenge: &str) -> Option<String> {
 #[test]
 fn nonsense_stays_within_the_bounds() {
     let (deep, long) = ("[".repeat(1_000), "é".repeat(1_000));
-    let nonsense = [
-        "", "\"", "\\", "=", ",,", "\n", "\u{a0}", "-1", "1e999", "99999", &deep, &long,
-    ];
+    let nonsense =
+        ["", "\"", "\\", "=", ",,", "\n", "\u{a0}", "-1", "1e999", "99999", &deep, &long];
     for answer in [
         "18446744073709551",
         r#"{"access_token":"t","expires_in":18446744073709}"#,

@@ -48,14 +48,7 @@ mod tests {
     #[test]
     fn a_number_has_the_code_of_its_country() {
         assert!(PhoneNumber::parse("+15551234567").is_some());
-        for text in [
-            "15551234567",
-            "+0555123",
-            "+123",
-            "+1234567890123456",
-            "+1a55",
-            "+",
-        ] {
+        for text in ["15551234567", "+0555123", "+123", "+1234567890123456", "+1a55", "+"] {
             assert_eq!(PhoneNumber::parse(text), None, "{text}");
         }
         let rejected = PhoneNumber::check(Some("+44742LALALA".to_owned())).unwrap_err();

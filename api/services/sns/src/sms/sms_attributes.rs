@@ -28,11 +28,7 @@ impl SmsAttributes {
             let value = canonical(&name, value, account)?;
             Ok((name, value))
         };
-        given
-            .into_iter()
-            .map(check)
-            .collect::<Result<Map, _>>()
-            .map(SmsAttributes)
+        given.into_iter().map(check).collect::<Result<Map, _>>().map(SmsAttributes)
     }
 
     /// All attributes of an account that now has `current`, after the change.
@@ -122,9 +118,7 @@ impl SmsSettings {
                 .and_then(|text| text.parse().ok())
                 .unwrap_or(SPEND_LIMIT_USD_DEFAULT),
             sender: text(SENDER_ID).map(str::to_owned),
-            sms_type: text(SMS_TYPE)
-                .and_then(SmsType::named)
-                .unwrap_or(SmsType::Promotional),
+            sms_type: text(SMS_TYPE).and_then(SmsType::named).unwrap_or(SmsType::Promotional),
         }
     }
 
@@ -137,9 +131,7 @@ impl SmsSettings {
         let sender = text("AWS.MM.SMS.OriginationNumber").or(text("AWS.SNS.SMS.SenderID"));
         SmsSettings {
             sender: sender.map(str::to_owned).or(self.sender),
-            sms_type: text("AWS.SNS.SMS.SMSType")
-                .and_then(SmsType::named)
-                .unwrap_or(self.sms_type),
+            sms_type: text("AWS.SNS.SMS.SMSType").and_then(SmsType::named).unwrap_or(self.sms_type),
             ..self
         }
     }
@@ -204,11 +196,7 @@ mod tests {
         let default = SmsSettings::of(&Map::new());
         assert_eq!(default.sms_type, SmsType::Promotional);
         assert_eq!((&default.spend_limit_usd, &default.sender), (&1, &None));
-        let account = [
-            (SPEND_LIMIT, "50"),
-            (SENDER_ID, "Shop"),
-            (SMS_TYPE, "Transactional"),
-        ];
+        let account = [(SPEND_LIMIT, "50"), (SENDER_ID, "Shop"), (SMS_TYPE, "Transactional")];
         let own = |(name, value): (&str, &str)| (name.to_owned(), value.to_owned());
         let account = SmsSettings::of(&account.map(own).into());
         assert_eq!(account.spend_limit_usd, 50);

@@ -90,9 +90,7 @@ fn check_members(
     known: &[&str],
 ) -> Result<(), AttributeError> {
     match document.keys().find(|name| !known.contains(&name.as_str())) {
-        Some(name) => reject(&format!(
-            "{attribute}: invalid JSON. Attribute {name} is unknown."
-        )),
+        Some(name) => reject(&format!("{attribute}: invalid JSON. Attribute {name} is unknown.")),
         None => Ok(()),
     }
 }

@@ -220,9 +220,7 @@ pub fn shown(attributes: &Map, described: &SubscriptionInfo) -> Map {
     shown.retain(|name, value| !value.is_empty() && name != CREATED_FUNCTION);
     if shown.contains_key(FILTER_POLICY) {
         let scope = Scope::default().as_str();
-        shown
-            .entry(FILTER_SCOPE.to_owned())
-            .or_insert_with(|| scope.to_owned());
+        shown.entry(FILTER_SCOPE.to_owned()).or_insert_with(|| scope.to_owned());
     } else {
         // A scope without a policy is stored for a later policy, but not shown.
         shown.remove(FILTER_SCOPE);
@@ -237,10 +235,7 @@ pub fn shown(attributes: &Map, described: &SubscriptionInfo) -> Map {
     show("Owner", owner.to_string());
     let region = described.subscription.topic.region.as_str();
     let root = || Arn::iam(region, owner.as_str(), "root").to_string();
-    show(
-        "SubscriptionPrincipal",
-        described.principal.clone().unwrap_or_else(root),
-    );
+    show("SubscriptionPrincipal", described.principal.clone().unwrap_or_else(root));
     show("Protocol", described.endpoint.protocol.to_string());
     show("Endpoint", described.endpoint.address.clone());
     show("PendingConfirmation", described.pending.to_string());

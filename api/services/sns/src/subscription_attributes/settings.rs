@@ -64,9 +64,7 @@ impl EffectivePolicy {
             true => Framing::Raw,
             false => Framing::Envelope,
         };
-        let topic = topic
-            .get(DELIVERY_POLICY)
-            .and_then(|text| TopicPolicy::parse(text).ok());
+        let topic = topic.get(DELIVERY_POLICY).and_then(|text| TopicPolicy::parse(text).ok());
         let own = subscription.get(DELIVERY_POLICY);
         let own = own.and_then(|text| SubscriptionPolicy::parse(text, framing).ok());
         EffectivePolicy::of(&topic.unwrap_or_default(), &own.unwrap_or_default())

@@ -5,17 +5,11 @@ use super::*;
 const DEAD: &str = r#"{"deadLetterTargetArn": "arn:aws:sqs:us-east-1:000000000000:dead"}"#;
 
 fn endpoint(protocol: Protocol, address: &str) -> Endpoint {
-    Endpoint {
-        protocol,
-        address: address.to_owned(),
-    }
+    Endpoint { protocol, address: address.to_owned() }
 }
 
 fn queue(name: &str) -> Endpoint {
-    endpoint(
-        Protocol::Sqs,
-        &format!("arn:aws:sqs:us-east-1:000000000000:{name}"),
-    )
+    endpoint(Protocol::Sqs, &format!("arn:aws:sqs:us-east-1:000000000000:{name}"))
 }
 
 fn map(attributes: &[(&str, &str)]) -> Map {
@@ -39,11 +33,7 @@ fn rejections_are_those_of_aws() {
             "test-ValUe",
             "RawMessageDelivery: Invalid value [test-ValUe]. Must be true or false.",
         ),
-        (
-            "RawMessageDelivery",
-            "",
-            "RawMessageDelivery: Invalid value []. Must be true or false.",
-        ),
+        ("RawMessageDelivery", "", "RawMessageDelivery: Invalid value []. Must be true or false."),
         ("RedrivePolicy", "", "RedrivePolicy: missing required value"),
         (
             "RedrivePolicy",
@@ -132,10 +122,7 @@ fn documents_have_no_unknown_members() {
         let given = map(&[(name, r#"{"maxReceiveCount":5}"#)]);
         let error = of_new_subscription(given, &queue("orders"), true).unwrap_err();
         let reason = format!("{name}: invalid JSON. Attribute maxReceiveCount is unknown.");
-        assert_eq!(
-            error.message(),
-            format!("Invalid parameter: Attributes Reason: {reason}")
-        );
+        assert_eq!(error.message(), format!("Invalid parameter: Attributes Reason: {reason}"));
     }
 }
 
@@ -154,10 +141,7 @@ fn a_replay_needs_an_archive() {
         "Invalid parameter: Attributes Reason: ReplayPolicy: Topic ArchivePolicy attribute is \
          missing"
     );
-    let archived = TopicSettings {
-        archive_ms: Some(1),
-        ..plain
-    };
+    let archived = TopicSettings { archive_ms: Some(1), ..plain };
     assert_eq!(check_with_topic(&attributes, &endpoint, &archived), Ok(()));
 }
 
@@ -192,8 +176,5 @@ fn a_scope_is_shown_with_its_policy() {
         shown.get("FilterPolicyScope").cloned()
     };
     assert_eq!(scope(&[("FilterPolicyScope", "MessageBody")]), None);
-    assert_eq!(
-        scope(&[("FilterPolicy", "{}")]).as_deref(),
-        Some("MessageAttributes")
-    );
+    assert_eq!(scope(&[("FilterPolicy", "{}")]).as_deref(), Some("MessageAttributes"));
 }

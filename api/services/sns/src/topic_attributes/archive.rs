@@ -38,14 +38,8 @@ mod tests {
     #[test]
     fn messages_are_kept_for_up_to_a_year() {
         for (text, kept) in [
-            (
-                r#"{"MessageRetentionPeriod": "1"}"#,
-                r#"{"MessageRetentionPeriod":"1"}"#,
-            ),
-            (
-                r#"{"MessageRetentionPeriod":365}"#,
-                r#"{"MessageRetentionPeriod":365}"#,
-            ),
+            (r#"{"MessageRetentionPeriod": "1"}"#, r#"{"MessageRetentionPeriod":"1"}"#),
+            (r#"{"MessageRetentionPeriod":365}"#, r#"{"MessageRetentionPeriod":365}"#),
             ("{}", ""),
             ("", ""),
         ] {

@@ -65,9 +65,7 @@ pub(super) fn of_new_topic(
     let mut complete = given.clone();
     complete.retain(|_, value| !value.is_empty());
     if fifo {
-        complete
-            .entry(CONTENT_BASED.to_owned())
-            .or_insert_with(|| "false".to_owned());
+        complete.entry(CONTENT_BASED.to_owned()).or_insert_with(|| "false".to_owned());
     }
     Ok(NewAttributes { given, complete })
 }

@@ -52,9 +52,7 @@ impl TopicSettings {
                 _ => SignatureVersion::V1,
             },
             sets_signature_version: text(SIGNATURE_VERSION).is_some(),
-            archive_ms: text(ARCHIVE_POLICY)
-                .and_then(archive::days)
-                .map(|days| days * DAY_MS),
+            archive_ms: text(ARCHIVE_POLICY).and_then(archive::days).map(|days| days * DAY_MS),
         }
     }
 }

@@ -48,26 +48,15 @@ enum Values {
 }
 
 const fn standard(name: &'static str, values: Values) -> Row {
-    Row {
-        name,
-        values,
-        fifo_only: false,
-        clearable: false,
-    }
+    Row { name, values, fifo_only: false, clearable: false }
 }
 
 const fn clearable(name: &'static str, values: Values) -> Row {
-    Row {
-        clearable: true,
-        ..standard(name, values)
-    }
+    Row { clearable: true, ..standard(name, values) }
 }
 
 const fn fifo(name: &'static str, values: Values) -> Row {
-    Row {
-        fifo_only: true,
-        ..standard(name, values)
-    }
+    Row { fifo_only: true, ..standard(name, values) }
 }
 
 /// Attributes and bounds as the API reference of `SetTopicAttributes` has them.

@@ -24,16 +24,8 @@ fn rejections_are_those_of_aws() {
         ("FifoTopic", "true", "AttributeName"),
         ("Colour", "red", "AttributeName"),
         ("FifoThroughputScope", "MessageGroup", "AttributeName"),
-        (
-            "SignatureVersion",
-            "3",
-            "SignatureVersion: Invalid value '[3]'. Must be 1 or 2.",
-        ),
-        (
-            "TracingConfig",
-            "Sampled",
-            "Invalid tracing config value: Sampled",
-        ),
+        ("SignatureVersion", "3", "SignatureVersion: Invalid value '[3]'. Must be 1 or 2."),
+        ("TracingConfig", "Sampled", "Invalid tracing config value: Sampled"),
         (
             "MaximumMessageSize",
             "1023",
@@ -104,10 +96,7 @@ fn a_change_fits_the_topic() {
     };
     let grouped = [("FifoThroughputScope", "MessageGroup")];
     assert!(change("FifoThroughputScope", "Topic", &grouped, &[]).is_err());
-    assert_eq!(
-        change("KmsMasterKeyId", "", &[("KmsMasterKeyId", "k")], &[]),
-        Ok(Map::new())
-    );
+    assert_eq!(change("KmsMasterKeyId", "", &[("KmsMasterKeyId", "k")], &[]), Ok(Map::new()));
     let large = |protocol| change("MaximumMessageSize", "300000", &[], &[protocol]);
     assert!(large(Protocol::Sqs).is_ok());
     assert_eq!(

@@ -28,15 +28,11 @@ pub(super) fn redrive_policy(text: &str) -> Result<String, ApiError> {
     };
     for name in [COUNT, TARGET] {
         if !document.contains_key(name) {
-            return reject(format!(
-                "Redrive policy does not contain mandatory attribute: {name}."
-            ));
+            return reject(format!("Redrive policy does not contain mandatory attribute: {name}."));
         }
     }
     if document.len() > 2 {
-        return reject(format!(
-            "Only following attributes are supported: [{COUNT}, {TARGET}]."
-        ));
+        return reject(format!("Only following attributes are supported: [{COUNT}, {TARGET}]."));
     }
     let (count, target) = (&document[COUNT], &document[TARGET]);
     if !target.as_str().is_some_and(is_arn) {
@@ -85,9 +81,7 @@ const REJECTED: &str = "Amazon SQS can't create the redrive allow policy";
 /// Checks that an otherwise valid redrive allow policy names no queue in another region.
 pub(super) fn check_sources(text: &str, region: &Region) -> Result<(), ApiError> {
     let policy: Option<RedriveAllowPolicy> = parsing::json(text).ok();
-    let sources = policy
-        .and_then(|policy| policy.source_queue_arns)
-        .unwrap_or_default();
+    let sources = policy.and_then(|policy| policy.source_queue_arns).unwrap_or_default();
     let is_elsewhere =
         |arn: &String| QueueArn::read(arn).is_some_and(|arn| arn.0.region != *region);
     if !sources.iter().any(is_elsewhere) {

@@ -54,9 +54,7 @@ pub(crate) fn check_region(given: &Map, region: &Region) -> Result<(), ApiError>
 /// The attributes that clients see. The data key reuse period is shown only if there is a key.
 pub fn shown(attributes: &Map) -> impl Iterator<Item = (&String, &String)> {
     let has_key = attributes.contains_key(KMS_KEY);
-    attributes
-        .iter()
-        .filter(move |(name, _)| has_key || *name != KMS_REUSE)
+    attributes.iter().filter(move |(name, _)| has_key || *name != KMS_REUSE)
 }
 
 /// Checks the attributes of a new queue and completes them.
@@ -80,9 +78,7 @@ pub fn complete(given: &Map, fifo: bool) -> Map {
     complete.extend(given.clone());
     if given.contains_key(KMS_KEY) {
         complete.insert(MANAGED_SSE.to_owned(), "false".to_owned());
-        complete
-            .entry(KMS_REUSE.to_owned())
-            .or_insert_with(|| KMS_REUSE_DEFAULT.to_owned());
+        complete.entry(KMS_REUSE.to_owned()).or_insert_with(|| KMS_REUSE_DEFAULT.to_owned());
     }
     complete
 }
@@ -141,9 +137,7 @@ impl Changes {
 
 /// Whether an attribute has a new value.
 fn is_new(after: &Map, current: &Map, name: &str) -> bool {
-    after
-        .get(name)
-        .is_some_and(|value| current.get(name) != Some(value))
+    after.get(name).is_some_and(|value| current.get(name) != Some(value))
 }
 
 /// Checks names and values one by one.
@@ -156,11 +150,7 @@ fn canonical(given: Map, fifo: bool) -> Result<Map, ApiError> {
                 _ => errors::unknown_attribute(&name),
             });
         }
-        let value = if value.is_empty() && row.clearable {
-            value
-        } else {
-            row.canonical(&value)?
-        };
+        let value = if value.is_empty() && row.clearable { value } else { row.canonical(&value)? };
         Ok((name, value))
     };
     given.into_iter().map(check).collect()

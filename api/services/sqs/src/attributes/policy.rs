@@ -45,10 +45,7 @@ pub(crate) fn expand_principals(attributes: &mut super::Map, region: &Region) {
 
 fn canonical_in(text: &str, region: &Region) -> Result<String, ApiError> {
     let invalid = || invalid_attribute_value(NAME);
-    let mut document = parsing::json(text)
-        .ok()
-        .and_then(Document::new)
-        .ok_or_else(invalid)?;
+    let mut document = parsing::json(text).ok().and_then(Document::new).ok_or_else(invalid)?;
     document.normalize(region.as_str());
     let what = "statements were found in the submitted policy";
     bound(document.statements().len(), what, STATEMENTS_MAX as usize)?;
@@ -57,10 +54,7 @@ fn canonical_in(text: &str, region: &Region) -> Result<String, ApiError> {
     }
     let canonical = document.into_json();
     if canonical.len() > POLICY_BYTES_MAX as usize {
-        return Err(ApiError::new(
-            &OVER_LIMIT,
-            "Submitted policy is over max allowed size.",
-        ));
+        return Err(ApiError::new(&OVER_LIMIT, "Submitted policy is over max allowed size."));
     }
     Policy::parse(NAME, text, PolicyKind::Resource).map_err(|_| invalid())?;
     Ok(canonical)
@@ -70,10 +64,7 @@ fn bound(found: usize, what: &str, max: usize) -> Result<(), ApiError> {
     if found <= max {
         return Ok(());
     }
-    Err(ApiError::new(
-        &OVER_LIMIT,
-        format!("{found} {what}, max allowed is {max}"),
-    ))
+    Err(ApiError::new(&OVER_LIMIT, format!("{found} {what}, max allowed is {max}")))
 }
 
 fn check(statement: &Map<String, Value>) -> Result<(), ApiError> {
@@ -165,14 +156,7 @@ mod tests {
             let of = of_statement(&format!(r#""Action":"{good}""#));
             assert!(of.is_ok(), "{good}: {of:?}");
         }
-        for bad in [
-            "*",
-            "sqs:Send*",
-            "sqs:SendMessageBatch",
-            "s3:GetObject",
-            "SendMessage",
-            "",
-        ] {
+        for bad in ["*", "sqs:Send*", "sqs:SendMessageBatch", "s3:GetObject", "SendMessage", ""] {
             let rejected = of_statement(&format!(r#""Action":["sqs:*","{bad}"]"#)).unwrap_err();
             let value = format!("Value {bad} for parameter ActionName is invalid.");
             assert!(rejected.contains(&value), "{rejected}");

@@ -35,9 +35,8 @@ impl QueueSettings {
     pub fn of(attributes: &Map) -> QueueSettings {
         let text = |name| attributes.get(name).map(String::as_str);
         let number = |name| {
-            let default = row(name)
-                .and_then(|row| row.default)
-                .expect("numeric settings have defaults");
+            let default =
+                row(name).and_then(|row| row.default).expect("numeric settings have defaults");
             let value = text(name).and_then(|text| text.parse::<u64>().ok());
             value
                 .or_else(|| default.parse().ok())

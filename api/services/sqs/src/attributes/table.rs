@@ -47,33 +47,15 @@ enum Values {
 }
 
 const fn standard(name: &'static str, values: Values, default: Option<&'static str>) -> Row {
-    Row {
-        name,
-        values,
-        default,
-        fifo_only: false,
-        clearable: false,
-    }
+    Row { name, values, default, fifo_only: false, clearable: false }
 }
 
 const fn fifo(name: &'static str, values: Values, default: &'static str) -> Row {
-    Row {
-        name,
-        values,
-        default: Some(default),
-        fifo_only: true,
-        clearable: false,
-    }
+    Row { name, values, default: Some(default), fifo_only: true, clearable: false }
 }
 
 const fn clearable(name: &'static str, values: Values) -> Row {
-    Row {
-        name,
-        values,
-        default: None,
-        fifo_only: false,
-        clearable: true,
-    }
+    Row { name, values, default: None, fifo_only: false, clearable: true }
 }
 
 /// Ranges and defaults as the API reference of `SetQueueAttributes` has them.
@@ -82,21 +64,14 @@ pub(super) static TABLE: [Row; 15] = [
     fifo(CONTENT_SCOPE, Values::OneOf(&["messageGroup", "queue"]), "queue"),
     standard(DELAY, Values::Integer(0, 900), Some("0")),
     fifo(FIFO_QUEUE, Values::Bool, "true"),
-    fifo(
-        THROUGHPUT,
-        Values::OneOf(&["perQueue", "perMessageGroupId"]),
-        "perQueue",
-    ),
+    fifo(THROUGHPUT, Values::OneOf(&["perQueue", "perMessageGroupId"]), "perQueue"),
     standard(KMS_REUSE, Values::Integer(60, 86_400), None),
     clearable(KMS_KEY, Values::Text { bytes_max: 2048 }),
     standard(MESSAGE_SIZE, Values::Integer(1024, 1_048_576), Some("1048576")),
     standard(RETENTION, Values::Integer(60, 1_209_600), Some("345600")),
     clearable("Policy", Values::Document(policy::canonical)),
     standard(WAIT, Values::Integer(0, 20), Some("0")),
-    clearable(
-        documents::ALLOW_POLICY,
-        Values::Document(documents::redrive_allow_policy),
-    ),
+    clearable(documents::ALLOW_POLICY, Values::Document(documents::redrive_allow_policy)),
     clearable(REDRIVE_POLICY, Values::Document(documents::redrive_policy)),
     standard(MANAGED_SSE, Values::Bool, Some("true")),
     standard(VISIBILITY, Values::Integer(0, 43_200), Some("30")),
@@ -117,11 +92,7 @@ impl Row {
     pub(super) fn canonical(&self, value: &str) -> Result<String, ApiError> {
         let canonical = match self.values {
             Values::Integer(min, max) => {
-                let number = value
-                    .trim()
-                    .parse::<u32>()
-                    .ok()
-                    .filter(|n| (min..=max).contains(n));
+                let number = value.trim().parse::<u32>().ok().filter(|n| (min..=max).contains(n));
                 number.map(|n| n.to_string())
             }
             Values::Bool => {

@@ -75,25 +75,17 @@ pub mod get_queue_attributes {
     /// The attributes that cannot be set, and where they come from. Timestamps are in seconds.
     static READ_ONLY: [ReadOnly; 6] = [
         ("ApproximateNumberOfMessages", |queue| queue.visible.to_string()),
-        ("ApproximateNumberOfMessagesDelayed", |queue| {
-            queue.delayed.to_string()
-        }),
-        ("ApproximateNumberOfMessagesNotVisible", |queue| {
-            queue.not_visible.to_string()
-        }),
+        ("ApproximateNumberOfMessagesDelayed", |queue| queue.delayed.to_string()),
+        ("ApproximateNumberOfMessagesNotVisible", |queue| queue.not_visible.to_string()),
         ("CreatedTimestamp", |queue| (queue.created_ms / 1000).to_string()),
-        ("LastModifiedTimestamp", |queue| {
-            (queue.modified_ms / 1000).to_string()
-        }),
+        ("LastModifiedTimestamp", |queue| (queue.modified_ms / 1000).to_string()),
         ("QueueArn", |queue| queue.arn.clone()),
     ];
 
     impl Input {
         /// Whether message counts are requested. They require a call to every partition.
         pub fn wants_counts(&self) -> bool {
-            self.names
-                .iter()
-                .any(|name| name == "All" || name.starts_with("ApproximateNumber"))
+            self.names.iter().any(|name| name == "All" || name.starts_with("ApproximateNumber"))
         }
 
         fn wants(&self, name: &str) -> bool {
@@ -104,9 +96,8 @@ pub mod get_queue_attributes {
         pub fn output(&self, queue: &QueueState) -> Output {
             let settable = attributes::shown(&queue.attributes)
                 .map(|(name, value)| (name.clone(), value.clone()));
-            let read_only = READ_ONLY
-                .iter()
-                .map(|(name, value)| ((*name).to_owned(), value(queue)));
+            let read_only =
+                READ_ONLY.iter().map(|(name, value)| ((*name).to_owned(), value(queue)));
             Output {
                 attributes: settable
                     .chain(read_only)
@@ -157,11 +148,7 @@ pub mod set_queue_attributes {
             let in_region = attributes::check_region(&given, &queue.region);
             let changes = attributes::changes(given, queue.name.is_fifo())?;
             in_region?;
-            Ok(Input {
-                queue,
-                changes,
-                redrive_policy,
-            })
+            Ok(Input { queue, changes, redrive_policy })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {

@@ -37,10 +37,7 @@ pub mod delete_message {
         fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
             let queue = wire::queue(wire.queue_url, caller)?;
             let handle = wire::required(wire.receipt_handle, "ReceiptHandle")?;
-            Ok(Input {
-                queue,
-                receipt: ReceiptHandle::parse(&handle),
-            })
+            Ok(Input { queue, receipt: ReceiptHandle::parse(&handle) })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {

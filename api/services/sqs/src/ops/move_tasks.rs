@@ -85,9 +85,7 @@ pub mod cancel_message_move_task {
         type Wire = Wire;
 
         fn check(wire: Wire, _: &Caller) -> Result<Input, ApiError> {
-            Ok(Input {
-                task: TaskHandle::parse(wire.task_handle)?,
-            })
+            Ok(Input { task: TaskHandle::parse(wire.task_handle)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {

@@ -106,11 +106,7 @@ pub mod add_permission {
 
     fn check_accounts(accounts: &[String]) -> Result<Vec<AccountId>, ApiError> {
         if accounts.len() > ACCOUNTS_MAX {
-            return Err(errors::too_much_in_policy(
-                "PrincipalIds",
-                accounts.len(),
-                ACCOUNTS_MAX,
-            ));
+            return Err(errors::too_much_in_policy("PrincipalIds", accounts.len(), ACCOUNTS_MAX));
         }
         let parsed: Option<Vec<AccountId>> =
             accounts.iter().map(|id| AccountId::parse(id)).collect();
@@ -124,9 +120,7 @@ pub mod add_permission {
         if actions.len() > ACTIONS_MAX {
             return Err(errors::too_much_in_policy("Actions", actions.len(), ACTIONS_MAX));
         }
-        let unknown = actions
-            .iter()
-            .find(|action| !GRANTABLE.contains(&action.as_str()));
+        let unknown = actions.iter().find(|action| !GRANTABLE.contains(&action.as_str()));
         let Some(action) = unknown else {
             return Ok(actions);
         };

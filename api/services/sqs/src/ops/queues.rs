@@ -193,10 +193,7 @@ pub mod list_queues {
             url: impl Fn(&str) -> String,
         ) -> Output {
             let (names, next_token) = page.fill(names);
-            Output {
-                queue_urls: names.into_iter().map(url).collect(),
-                next_token,
-            }
+            Output { queue_urls: names.into_iter().map(url).collect(), next_token }
         }
     }
 }
@@ -239,8 +236,7 @@ pub mod list_dead_letter_source_queues {
     impl Input {
         /// The page that is asked for.
         pub fn page(&self) -> Result<Page, ApiError> {
-            self.page
-                .of(&["ListDeadLetterSourceQueues", &self.queue.arn().to_string()])
+            self.page.of(&["ListDeadLetterSourceQueues", &self.queue.arn().to_string()])
         }
     }
 
@@ -263,10 +259,7 @@ pub mod list_dead_letter_source_queues {
             url: impl Fn(&str) -> String,
         ) -> Output {
             let (names, next_token) = page.fill(names);
-            Output {
-                queue_urls: names.into_iter().map(url).collect(),
-                next_token,
-            }
+            Output { queue_urls: names.into_iter().map(url).collect(), next_token }
         }
     }
 }
@@ -285,9 +278,7 @@ pub mod delete_queue {
         type Wire = OnlyQueue;
 
         fn check(wire: OnlyQueue, caller: &Caller) -> Result<Input, ApiError> {
-            Ok(Input {
-                queue: wire::queue(wire.queue_url, caller)?,
-            })
+            Ok(Input { queue: wire::queue(wire.queue_url, caller)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {

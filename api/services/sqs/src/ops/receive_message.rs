@@ -74,10 +74,8 @@ impl protocol::Input for Input {
             "Must be >= 0 and <= 20, if provided.",
         )?;
         // The older name of the list and the newer one are both honoured.
-        let system_names = wire
-            .attribute_names
-            .into_iter()
-            .chain(wire.message_system_attribute_names);
+        let system_names =
+            wire.attribute_names.into_iter().chain(wire.message_system_attribute_names);
         Ok(Input {
             queue: wire::queue(wire.queue_url, caller)?,
             messages_max: messages_max.unwrap_or(1),
@@ -132,24 +130,14 @@ type SystemAttribute = (&'static str, fn(&Delivered) -> Option<String>);
 /// The system attributes and where they come from.
 static SYSTEM_ATTRIBUTES: [SystemAttribute; 9] = [
     ("AWSTraceHeader", |message| message.trace_header.clone()),
-    ("ApproximateFirstReceiveTimestamp", |message| {
-        Some(message.first_received_ms.to_string())
-    }),
-    ("ApproximateReceiveCount", |message| {
-        Some(message.receive_count.to_string())
-    }),
-    ("DeadLetterQueueSourceArn", |message| {
-        non_empty(&message.dead_letter_source)
-    }),
-    ("MessageDeduplicationId", |message| {
-        non_empty(&message.deduplication_id)
-    }),
+    ("ApproximateFirstReceiveTimestamp", |message| Some(message.first_received_ms.to_string())),
+    ("ApproximateReceiveCount", |message| Some(message.receive_count.to_string())),
+    ("DeadLetterQueueSourceArn", |message| non_empty(&message.dead_letter_source)),
+    ("MessageDeduplicationId", |message| non_empty(&message.deduplication_id)),
     ("MessageGroupId", |message| non_empty(&message.group)),
     ("SenderId", |message| non_empty(&message.sender_id)),
     ("SentTimestamp", |message| Some(message.sent_ms.to_string())),
-    ("SequenceNumber", |message| {
-        message.sequence_number.map(|number| number.to_string())
-    }),
+    ("SequenceNumber", |message| message.sequence_number.map(|number| number.to_string())),
 ];
 
 fn non_empty(text: &str) -> Option<String> {
@@ -168,13 +156,11 @@ pub struct Selection {
 /// Unknown names select nothing.
 fn select_system(names: impl Iterator<Item = String>) -> u16 {
     let bits =
-        names.map(
-            |name| match SYSTEM_ATTRIBUTES.iter().position(|(known, _)| *known == name) {
-                Some(row) => 1 << row,
-                None if name == "All" => (1 << SYSTEM_ATTRIBUTES.len()) - 1,
-                None => 0,
-            },
-        );
+        names.map(|name| match SYSTEM_ATTRIBUTES.iter().position(|(known, _)| *known == name) {
+            Some(row) => 1 << row,
+            None if name == "All" => (1 << SYSTEM_ATTRIBUTES.len()) - 1,
+            None => 0,
+        });
     bits.fold(0, |selected, bit| selected | bit)
 }
 
@@ -182,12 +168,10 @@ impl Selection {
     /// Whether a message attribute is selected by name, by `All`, or by prefix. The dot in `foo.*`
     /// is part of the wildcard, so it also matches `food`.
     fn wants(&self, name: &str) -> bool {
-        self.message
-            .iter()
-            .any(|pattern| match pattern.strip_suffix('*') {
-                Some(prefix) => name.starts_with(prefix.strip_suffix('.').unwrap_or(prefix)),
-                None => pattern == name || pattern == "All",
-            })
+        self.message.iter().any(|pattern| match pattern.strip_suffix('*') {
+            Some(prefix) => name.starts_with(prefix.strip_suffix('.').unwrap_or(prefix)),
+            None => pattern == name || pattern == "All",
+        })
     }
 }
 
@@ -221,10 +205,7 @@ struct Message {
     body: Text,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     attributes: BTreeMap<&'static str, String>,
-    #[serde(
-        rename = "MD5OfMessageAttributes",
-        skip_serializing_if = "Option::is_none"
-    )]
+    #[serde(rename = "MD5OfMessageAttributes", skip_serializing_if = "Option::is_none")]
     md5_of_message_attributes: Option<Md5Hex>,
     #[serde(skip_serializing_if = "Vec::is_empty", serialize_with = "as_map")]
     message_attributes: Vec<MessageAttribute>,
@@ -259,8 +240,6 @@ fn as_map<S: Serializer>(
     serializer: S,
 ) -> Result<S::Ok, S::Error> {
     serializer.collect_map(
-        attributes
-            .iter()
-            .map(|attribute| (&attribute.name, ValueOutput::of(attribute))),
+        attributes.iter().map(|attribute| (&attribute.name, ValueOutput::of(attribute))),
     )
 }

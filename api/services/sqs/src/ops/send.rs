@@ -73,15 +73,9 @@ pub mod send_message {
         message_id: MessageId,
         #[serde(rename = "MD5OfMessageBody")]
         body: Md5Hex,
-        #[serde(
-            rename = "MD5OfMessageAttributes",
-            skip_serializing_if = "Option::is_none"
-        )]
+        #[serde(rename = "MD5OfMessageAttributes", skip_serializing_if = "Option::is_none")]
         attributes: Option<Md5Hex>,
-        #[serde(
-            rename = "MD5OfMessageSystemAttributes",
-            skip_serializing_if = "Option::is_none"
-        )]
+        #[serde(rename = "MD5OfMessageSystemAttributes", skip_serializing_if = "Option::is_none")]
         system_attributes: Option<Md5Hex>,
         #[serde(rename = "SequenceNumber", skip_serializing_if = "Option::is_none")]
         sequence_number: Option<SequenceNumber>,
@@ -183,11 +177,7 @@ pub mod send_message_batch {
                 let (id, message) = entry.split();
                 (id, Ok((message.size(), message)))
             })?;
-            let bytes = entries
-                .iter()
-                .flat_map(|entry| &entry.content)
-                .map(|(size, _)| size)
-                .sum();
+            let bytes = entries.iter().flat_map(|entry| &entry.content).map(|(size, _)| size).sum();
             if bytes > BYTES_MAX {
                 return Err(errors::batch_request_too_long(bytes, BYTES_MAX));
             }
@@ -200,10 +190,7 @@ pub mod send_message_batch {
                     OutgoingMessage::check(message)
                 }),
             };
-            Ok(Input {
-                queue,
-                entries: (1..).zip(entries).map(check).collect(),
-            })
+            Ok(Input { queue, entries: (1..).zip(entries).map(check).collect() })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -223,15 +210,9 @@ pub mod send_message_batch {
         message_id: MessageId,
         #[serde(rename = "MD5OfMessageBody")]
         body: Md5Hex,
-        #[serde(
-            rename = "MD5OfMessageAttributes",
-            skip_serializing_if = "Option::is_none"
-        )]
+        #[serde(rename = "MD5OfMessageAttributes", skip_serializing_if = "Option::is_none")]
         attributes: Option<Md5Hex>,
-        #[serde(
-            rename = "MD5OfMessageSystemAttributes",
-            skip_serializing_if = "Option::is_none"
-        )]
+        #[serde(rename = "MD5OfMessageSystemAttributes", skip_serializing_if = "Option::is_none")]
         system_attributes: Option<Md5Hex>,
         #[serde(rename = "SequenceNumber", skip_serializing_if = "Option::is_none")]
         sequence_number: Option<SequenceNumber>,

@@ -74,10 +74,7 @@ pub mod untag_queue {
             let queue = wire::queue(wire.queue_url, caller)?;
             let keys = wire.tag_keys.filter(|keys| !keys.is_empty());
             let keys = keys.ok_or_else(|| missing_parameter("TagKeys"))?;
-            Ok(Input {
-                queue,
-                keys: tags::check_keys(keys)?,
-            })
+            Ok(Input { queue, keys: tags::check_keys(keys)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {

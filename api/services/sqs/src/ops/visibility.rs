@@ -43,10 +43,8 @@ pub mod change_message_visibility {
         ) -> Result<Result<Change, ApiError>, ApiError> {
             let handle = wire::required(handle, "ReceiptHandle")?;
             let visibility_timeout_seconds = Change::timeout(timeout)?;
-            Ok(ReceiptHandle::parse(&handle).map(|receipt| Change {
-                receipt,
-                visibility_timeout_seconds,
-            }))
+            Ok(ReceiptHandle::parse(&handle)
+                .map(|receipt| Change { receipt, visibility_timeout_seconds }))
         }
 
         pub(crate) fn timeout(timeout: Option<wire::Integer>) -> Result<u32, ApiError> {
@@ -122,10 +120,7 @@ pub mod change_message_visibility_batch {
                 let timeout = Change::timeout(entry.visibility_timeout);
                 let change = timeout.and_then(|visibility_timeout_seconds| {
                     let receipt = batch::receipt(entry.receipt_handle, ENTRY, place)?;
-                    Ok(Change {
-                        receipt,
-                        visibility_timeout_seconds,
-                    })
+                    Ok(Change { receipt, visibility_timeout_seconds })
                 });
                 (entry.id, change)
             })?;

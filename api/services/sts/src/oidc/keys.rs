@@ -18,10 +18,7 @@ const UNCOMPRESSED: u8 = 4;
 
 /// The URL of an issuer's discovery document.
 pub fn discovery_url(issuer: &str) -> String {
-    format!(
-        "{}/.well-known/openid-configuration",
-        issuer.trim_end_matches('/')
-    )
+    format!("{}/.well-known/openid-configuration", issuer.trim_end_matches('/'))
 }
 
 /// The URL of the keys, if the discovery document is the issuer's and the URL is HTTPS.
@@ -86,10 +83,8 @@ impl KeySet {
     }
 
     fn candidates(&self, wanted: Option<&str>) -> impl Iterator<Item = &Key> {
-        let named = self
-            .0
-            .iter()
-            .filter(move |(id, _)| wanted.is_none() || id.as_deref() == wanted);
+        let named =
+            self.0.iter().filter(move |(id, _)| wanted.is_none() || id.as_deref() == wanted);
         named.map(|(_, key)| key).take(CANDIDATES_MAX)
     }
 }
@@ -102,10 +97,7 @@ impl Key {
         let number = |name| Some(bytes(name)?.into_iter().skip_while(|byte| *byte == 0).collect());
         match json["kty"].as_str()? {
             _ if !permits("use", "sig") => None,
-            "RSA" if permits("alg", "RS256") => Some(Key::Rsa {
-                n: number("n")?,
-                e: number("e")?,
-            }),
+            "RSA" if permits("alg", "RS256") => Some(Key::Rsa { n: number("n")?, e: number("e")? }),
             "EC" if permits("alg", "ES256") && json["crv"] == "P-256" => {
                 Some(Key::P256([vec![UNCOMPRESSED], bytes("x")?, bytes("y")?].concat()))
             }

@@ -18,9 +18,7 @@ fn verdict(part: &str, member: &str, value: Value) -> String {
         "claims": {"iss": "https://i", "sub": "accepted", "aud": "a", "exp": 1001},
     });
     parts[part][member] = value;
-    let signed = ["header", "claims"]
-        .map(|part| BASE64.encode(parts[part].to_string()))
-        .join(".");
+    let signed = ["header", "claims"].map(|part| BASE64.encode(parts[part].to_string())).join(".");
     let signature = BASE64.encode(pair.sign(&random, signed.as_bytes()).unwrap());
     let keys = KeySet::parse(json!({"keys": [7, parts["key"]]}).to_string().as_bytes()).unwrap();
     Token::parse(&format!("{signed}.{signature}\n"))

@@ -89,12 +89,7 @@ impl<'a> Token<'a> {
             && (1..=SUBJECT_BYTES_MAX).contains(&claims.sub.len())
             && !claims.sub.contains(char::is_control)
             && claims.iss.bytes().all(|byte| byte.is_ascii_graphic());
-        is_valid.then_some(Token {
-            header,
-            claims,
-            signed,
-            signature: decode(signature)?,
-        })
+        is_valid.then_some(Token { header, claims, signed, signature: decode(signature)? })
     }
 
     /// The URL of the provider that the token claims to come from.
@@ -117,12 +112,7 @@ impl<'a> Token<'a> {
         client_ids: &[String],
         now_ms: u64,
     ) -> Result<WebIdentity, ApiError> {
-        if !keys.verifies(
-            self.key_id(),
-            self.header.alg,
-            self.signed.as_bytes(),
-            &self.signature,
-        ) {
+        if !keys.verifies(self.key_id(), self.header.alg, self.signed.as_bytes(), &self.signature) {
             return Err(invalid("The web identity token provided could not be validated."));
         }
         let (claims, now) = (&self.claims, (now_ms / 1000) as f64);
@@ -135,12 +125,7 @@ impl<'a> Token<'a> {
             );
             return Err(ApiError::new(&specs::EXPIRED_TOKEN, message));
         }
-        if claims
-            .nbf
-            .iter()
-            .chain(&claims.iat)
-            .any(|start| *start > now + SKEW_SECONDS)
-        {
+        if claims.nbf.iter().chain(&claims.iat).any(|start| *start > now + SKEW_SECONDS) {
             return Err(invalid("The token is not valid yet."));
         }
         let tags = claims.tags.principal_tags.clone().into_iter();
@@ -161,9 +146,7 @@ impl<'a> Token<'a> {
 
 /// The values of a claim that is a string or a list of them.
 fn strings(claim: &Value) -> impl Iterator<Item = String> {
-    let values = claim
-        .as_array()
-        .map_or(std::slice::from_ref(claim), Vec::as_slice);
+    let values = claim.as_array().map_or(std::slice::from_ref(claim), Vec::as_slice);
     values.iter().filter_map(Value::as_str).map(str::to_owned)
 }
 

@@ -17,12 +17,12 @@ const PAIR_BYTES: usize = 2 * size_of::<Pair<'static>>();
 
 /// The pairs of a form, undecoded keys and values split at `&` and `=`.
 fn pairs(form: &[u8]) -> impl Iterator<Item = (&[u8], &[u8])> {
-    form.split(|&b| b == b'&')
-        .filter(|pair| !pair.is_empty())
-        .map(|pair| match pair.iter().position(|&b| b == b'=') {
+    form.split(|&b| b == b'&').filter(|pair| !pair.is_empty()).map(|pair| {
+        match pair.iter().position(|&b| b == b'=') {
             Some(at) => (&pair[..at], &pair[at + 1..]),
             None => (pair, &[][..]),
-        })
+        }
+    })
 }
 
 /// The character set of a form.
@@ -113,11 +113,7 @@ impl<'a> Form<'a> {
     pub(in crate::protocol) fn root(&mut self) -> Node<'_> {
         // A stable sort keeps the first value of a key first.
         self.0.sort_by(|left, right| left.0.cmp(&right.0));
-        Node {
-            value: None,
-            below: &self.0,
-            path_bytes: 0,
-        }
+        Node { value: None, below: &self.0, path_bytes: 0 }
     }
 }
 
@@ -151,18 +147,12 @@ impl<'a> Node<'a> {
 
     /// The children whose names are numbers, in the numbers' order.
     pub(super) fn numbered(&self) -> Vec<Node<'a>> {
-        let names = self
-            .below
-            .iter()
-            .filter_map(|pair| self.rest(pair).split('.').next());
+        let names = self.below.iter().filter_map(|pair| self.rest(pair).split('.').next());
         let names = names.filter_map(|name| Some((name.parse().ok()?, name)));
         let mut names: Vec<(u32, &str)> = names.collect();
         names.sort_unstable();
         names.dedup();
-        names
-            .into_iter()
-            .filter_map(|(_, name)| self.child(name))
-            .collect()
+        names.into_iter().filter_map(|(_, name)| self.child(name)).collect()
     }
 
     /// The part of a pair's key after this node's path.

@@ -47,12 +47,7 @@ pub(super) fn from_form<'de, T: de::Deserialize<'de>>(
     form: Node<'de>,
     members: Members,
 ) -> Result<T, QueryError> {
-    let root = Value {
-        form,
-        members,
-        name: "",
-        member: None,
-    };
+    let root = Value { form, members, name: "", member: None };
     <Guarded<T, false> as de::Deserialize>::deserialize(root).map(|input| input.0)
 }
 
@@ -84,11 +79,7 @@ impl<'de> Value<'de> {
     }
 
     fn item(&self, form: Node<'de>) -> Value<'de> {
-        Value {
-            form,
-            member: None,
-            ..*self
-        }
+        Value { form, member: None, ..*self }
     }
 }
 
@@ -136,35 +127,15 @@ impl<'de> Deserializer<'de> for Value<'de> {
             Some(_) => vec![self.form],
             None => self.items(),
         };
-        visitor.visit_seq(Items {
-            list: self,
-            items: items.into_iter(),
-        })
+        visitor.visit_seq(Items { list: self, items: items.into_iter() })
     }
 
     fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, QueryError> {
-        let Some(Member {
-            kind: Kind::Map { key, value },
-            ..
-        }) = self.member
-        else {
-            return Err(QueryError::malformed(format_args!(
-                "the member {} is no map",
-                self.name
-            )));
+        let Some(Member { kind: Kind::Map { key, value }, .. }) = self.member else {
+            return Err(QueryError::malformed(format_args!("the member {} is no map", self.name)));
         };
-        let items = if self.form.child(key).is_some() {
-            vec![self.form]
-        } else {
-            self.items()
-        };
-        visitor.visit_map(Pairs {
-            map: self,
-            items: items.into_iter(),
-            key,
-            value,
-            current: None,
-        })
+        let items = if self.form.child(key).is_some() { vec![self.form] } else { self.items() };
+        visitor.visit_map(Pairs { map: self, items: items.into_iter(), key, value, current: None })
     }
 
     fn deserialize_struct<V: Visitor<'de>>(
@@ -173,11 +144,7 @@ impl<'de> Deserializer<'de> for Value<'de> {
         fields: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, QueryError> {
-        visitor.visit_map(Fields {
-            of: self,
-            fields: fields.iter(),
-            current: None,
-        })
+        visitor.visit_map(Fields { of: self, fields: fields.iter(), current: None })
     }
 
     serde::forward_to_deserialize_any! {
@@ -203,12 +170,7 @@ impl<'de> MapAccess<'de> for Fields<'de> {
             let member = self.of.members.get(name);
             let wire_name = member.map_or(*name, Member::form_name);
             if let Some(form) = self.of.form.child(wire_name) {
-                self.current = Some(Value {
-                    form,
-                    members: self.of.members,
-                    name,
-                    member,
-                });
+                self.current = Some(Value { form, members: self.of.members, name, member });
                 return seed.deserialize(BorrowedStrDeserializer::new(name)).map(Some);
             }
         }
@@ -219,11 +181,7 @@ impl<'de> MapAccess<'de> for Fields<'de> {
         &mut self,
         seed: S,
     ) -> Result<S::Value, QueryError> {
-        seed.deserialize(
-            self.current
-                .take()
-                .expect("serde asks for a key before its value"),
-        )
+        seed.deserialize(self.current.take().expect("serde asks for a key before its value"))
     }
 }
 
@@ -240,10 +198,7 @@ impl<'de> SeqAccess<'de> for Items<'de> {
         &mut self,
         seed: S,
     ) -> Result<Option<S::Value>, QueryError> {
-        self.items
-            .next()
-            .map(|form| seed.deserialize(self.list.item(form)))
-            .transpose()
+        self.items.next().map(|form| seed.deserialize(self.list.item(form))).transpose()
     }
 }
 
@@ -280,10 +235,7 @@ impl<'de> MapAccess<'de> for Pairs<'de> {
         &mut self,
         seed: S,
     ) -> Result<S::Value, QueryError> {
-        let form = self
-            .current
-            .take()
-            .expect("serde asks for a key before its value");
+        let form = self.current.take().expect("serde asks for a key before its value");
         seed.deserialize(self.map.item(form))
     }
 }

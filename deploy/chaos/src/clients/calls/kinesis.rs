@@ -40,10 +40,7 @@ pub(super) struct Client {
 
 impl Client {
     pub(super) fn new() -> Client {
-        Client {
-            began_unix_ms: unix_ms(),
-            calls: AtomicUsize::new(0),
-        }
+        Client { began_unix_ms: unix_ms(), calls: AtomicUsize::new(0) }
     }
 
     pub(super) async fn perform(&self, terms: Terms, request: &Request<'_>) -> Outcome {

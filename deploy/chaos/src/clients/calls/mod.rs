@@ -106,10 +106,7 @@ where
     M: FromIterator<(Name, String)>,
 {
     let all = value.as_object()?.iter();
-    Some(
-        all.filter_map(|(name, value)| Some((name.as_str().into(), text(value)?)))
-            .collect(),
-    )
+    Some(all.filter_map(|(name, value)| Some((name.as_str().into(), text(value)?))).collect())
 }
 
 #[cfg(test)]

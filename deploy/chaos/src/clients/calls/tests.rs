@@ -7,10 +7,7 @@ use sim_tests::services::{Manner, SERVICES, Service};
 use super::*;
 use crate::clients::terms::Endpoints;
 
-static ANOTHER: Service = Service {
-    name: "another",
-    ..SERVICES[0]
-};
+static ANOTHER: Service = Service { name: "another", ..SERVICES[0] };
 
 /// Calls an operation where nobody answers.
 async fn call(service: &'static Service, operation: &'static str) -> Outcome {
@@ -23,18 +20,10 @@ async fn counted(
     operation: &'static str,
     input: Value,
 ) -> (Outcome, usize) {
-    let manner = Manner {
-        attempts: 1,
-        ..Manner::PATIENT
-    };
+    let manner = Manner { attempts: 1, ..Manner::PATIENT };
     let nobody = Endpoints::of(&["http://127.0.0.1:1".to_owned()], 0);
     let terms = Terms::of(&manner, Duration::ZERO, nobody);
-    let request = Request {
-        service,
-        label: "x",
-        operation,
-        input,
-    };
+    let request = Request { service, label: "x", operation, input };
     let attempts = terms.attempts.clone();
     let outcome = perform(&Clients::new(), terms, &request).await;
     (outcome, attempts.count())

@@ -49,22 +49,12 @@ impl Kubernetes {
     /// If there is no such StatefulSet, or it is not whole.
     pub async fn find(release: Release) -> anyhow::Result<Kubernetes> {
         let set = format!("statefulset/{}", release.name);
-        let this = Kubernetes {
-            release,
-            first: 0,
-            replicas: Cell::new(0),
-        };
+        let this = Kubernetes { release, first: 0, replicas: Cell::new(0) };
         let number = |text: String| text.trim().parse::<u64>();
-        let replicas = this
-            .kubectl(&["get", &set, "-o", "jsonpath={.spec.replicas}"])
-            .await?;
-        let ready = this
-            .kubectl(&["get", &set, "-o", "jsonpath={.status.readyReplicas}"])
-            .await?;
+        let replicas = this.kubectl(&["get", &set, "-o", "jsonpath={.spec.replicas}"]).await?;
+        let ready = this.kubectl(&["get", &set, "-o", "jsonpath={.status.readyReplicas}"]).await?;
         ensure!(replicas == ready, "{ready} of {replicas} pods are ready");
-        let first = this
-            .kubectl(&["get", &set, "-o", "jsonpath={.spec.ordinals.start}"])
-            .await?;
+        let first = this.kubectl(&["get", &set, "-o", "jsonpath={.spec.ordinals.start}"]).await?;
         Ok(Kubernetes {
             first: number(first).unwrap_or(0),
             replicas: Cell::new(number(replicas)?),
@@ -74,18 +64,10 @@ impl Kubernetes {
 
     async fn kubectl(&self, words: &[&str]) -> anyhow::Result<String> {
         let mut command = Command::new("kubectl");
-        command
-            .args(["--namespace", &self.release.namespace])
-            .args(words)
-            .kill_on_drop(true);
+        command.args(["--namespace", &self.release.namespace]).args(words).kill_on_drop(true);
         let output = command.output().await.context("kubectl cannot be run")?;
         let error = String::from_utf8_lossy(&output.stderr);
-        ensure!(
-            output.status.success(),
-            "kubectl {}: {}",
-            words.join(" "),
-            error.trim()
-        );
+        ensure!(output.status.success(), "kubectl {}: {}", words.join(" "), error.trim());
         Ok(String::from_utf8_lossy(&output.stdout).into_owned())
     }
 
@@ -109,11 +91,7 @@ impl Kubernetes {
 
     pub(super) async fn await_ready(&self, node: u64) {
         let (pod, condition) = (format!("pod/{}", self.pod(node)), "--for=condition=Ready");
-        while self
-            .kubectl(&["wait", condition, "--timeout=5s", &pod])
-            .await
-            .is_err()
-        {
+        while self.kubectl(&["wait", condition, "--timeout=5s", &pod]).await.is_err() {
             tokio::time::sleep(LOOK).await;
         }
     }
@@ -128,9 +106,7 @@ impl Kubernetes {
     }
 
     pub(super) async fn restart(&self, node: u64) -> anyhow::Result<()> {
-        self.kubectl(&["delete", "pod", &self.pod(node), LONG])
-            .await
-            .map(drop)
+        self.kubectl(&["delete", "pod", &self.pod(node), LONG]).await.map(drop)
     }
 
     pub(super) fn begin_upgrade(&self) -> anyhow::Result<String> {
@@ -150,9 +126,7 @@ impl Kubernetes {
                 self.kubectl(&["rollout", "restart", &self.set()]).await?;
             }
         }
-        self.kubectl(&["rollout", "status", &self.set(), LONG])
-            .await
-            .map(drop)
+        self.kubectl(&["rollout", "status", &self.set(), LONG]).await.map(drop)
     }
 
     async fn scale(&self, replicas: u64) -> anyhow::Result<()> {
@@ -181,9 +155,7 @@ impl Kubernetes {
     pub(super) async fn leave(&self, node: u64) -> anyhow::Result<()> {
         self.scale(self.replicas.get() - 1).await?;
         let pod = format!("pod/{}", self.pod(node));
-        self.kubectl(&["wait", "--for=delete", LONG, &pod])
-            .await
-            .map(drop)
+        self.kubectl(&["wait", "--for=delete", LONG, &pod]).await.map(drop)
     }
 
     pub(super) async fn cut(&self, from: u64, to: u64) -> anyhow::Result<()> {
@@ -200,28 +172,18 @@ impl Kubernetes {
                 "kubectl makes no partitions: --partition-hook names a command that does",
             );
         };
-        let status = Command::new(hook)
-            .args([what, &self.pod(from), &self.pod(to)])
-            .status()
-            .await;
+        let status = Command::new(hook).args([what, &self.pod(from), &self.pod(to)]).status().await;
         let status = status.with_context(|| format!("{hook} cannot be run"))?;
         ensure!(status.success(), "{hook} {what}: {status}");
         Ok(())
     }
 
     pub(super) async fn machine(&self, node: u64) -> anyhow::Result<String> {
-        self.kubectl(&["get", "pod", &self.pod(node), "-o", "jsonpath={.spec.nodeName}"])
-            .await
+        self.kubectl(&["get", "pod", &self.pod(node), "-o", "jsonpath={.spec.nodeName}"]).await
     }
 
     pub(super) async fn drain_machine(&self, machine: &str) -> anyhow::Result<()> {
-        let words = [
-            "drain",
-            machine,
-            "--ignore-daemonsets",
-            "--delete-emptydir-data",
-            LONG,
-        ];
+        let words = ["drain", machine, "--ignore-daemonsets", "--delete-emptydir-data", LONG];
         self.kubectl(&words).await.map(drop)
     }
 
@@ -241,10 +203,8 @@ impl Kubernetes {
     /// The versions that nodes say they run.
     pub async fn versions(&self) -> Vec<String> {
         let status = self.status(self.first).await.unwrap_or_default();
-        let of = status
-            .members
-            .iter()
-            .map(|member| format!("node {}: {}", member.id, member.version));
+        let of =
+            status.members.iter().map(|member| format!("node {}: {}", member.id, member.version));
         of.collect()
     }
 }

@@ -41,10 +41,7 @@ impl Local {
 
 /// The body of an answer with status 200, or nothing.
 async fn get(host: &str, path: &str) -> Option<String> {
-    tokio::time::timeout(TIMEOUT, exchange(host, path))
-        .await
-        .ok()?
-        .ok()?
+    tokio::time::timeout(TIMEOUT, exchange(host, path)).await.ok()?.ok()?
 }
 
 async fn exchange(host: &str, path: &str) -> std::io::Result<Option<String>> {

@@ -50,8 +50,7 @@ impl Local {
         ready.with_context(|| format!("node {node} does not join with an empty disk"))?;
         let at = self.members().into_iter().find(|other| *other != node);
         let number = process.number.get().to_string();
-        self.cluster(at.unwrap_or(node), &["remove", &number, "--lost"])
-            .await?;
+        self.cluster(at.unwrap_or(node), &["remove", &number, "--lost"]).await?;
         Ok(rejection)
     }
 

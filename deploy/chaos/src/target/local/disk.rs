@@ -15,9 +15,7 @@ const BALLAST: &str = "ballast";
 /// Mounts it over a directory. The mount is gone with the harness's sandbox.
 pub(super) fn mount(directory: &Path) -> anyhow::Result<()> {
     let mut mount = Command::new("mount");
-    mount
-        .args(["-t", "tmpfs", "-o", &format!("size={SIZE}"), "chaos"])
-        .arg(directory);
+    mount.args(["-t", "tmpfs", "-o", &format!("size={SIZE}"), "chaos"]).arg(directory);
     let output = mount.output().context("mount cannot be run")?;
     let error = String::from_utf8_lossy(&output.stderr);
     ensure!(output.status.success(), "mount: {}", error.trim());

@@ -29,10 +29,8 @@ impl Local {
         process.forget();
         process.signal(Signal::TERM);
         if tokio::time::timeout(STOP_LIMIT, process.gone()).await.is_err() {
-            self.journal.wrong(
-                "nodes end when asked",
-                format!("node {node} has not after {STOP_LIMIT:?}"),
-            );
+            self.journal
+                .wrong("nodes end when asked", format!("node {node} has not after {STOP_LIMIT:?}"));
             process.signal(Signal::KILL);
             process.gone().await;
         }

@@ -63,9 +63,8 @@ impl Local {
     ) -> anyhow::Result<Local> {
         let net = Net::create(journal.clone())?;
         let mut flags = Vec::new();
-        let seeds: Vec<String> = (1..=plan.nodes)
-            .map(|node| format!("{}:4567", net::address(node)))
-            .collect();
+        let seeds: Vec<String> =
+            (1..=plan.nodes).map(|node| format!("{}:4567", net::address(node))).collect();
         for (flag, value) in [
             ("--seeds", seeds.join(",")),
             ("--bootstrap-expect", plan.nodes.to_string()),
@@ -105,9 +104,7 @@ impl Local {
 
     /// Where clients find the nodes that found a cluster.
     pub fn endpoints(nodes: u64) -> Vec<String> {
-        (1..=nodes)
-            .map(|node| format!("http://{}:4566", net::address(node)))
-            .collect()
+        (1..=nodes).map(|node| format!("http://{}:4566", net::address(node))).collect()
     }
 
     fn found(&self, node: u64) -> anyhow::Result<()> {
@@ -142,10 +139,7 @@ impl Local {
 
     fn node(&self, node: u64) -> anyhow::Result<Rc<Process>> {
         let nodes = self.nodes.borrow();
-        nodes
-            .get(&node)
-            .cloned()
-            .with_context(|| format!("there is no node {node}"))
+        nodes.get(&node).cloned().with_context(|| format!("there is no node {node}"))
     }
 
     pub(super) fn members(&self) -> Vec<u64> {

@@ -62,19 +62,13 @@ impl Net {
         ip(&format!("link add br0 address {} type bridge", hardware(CLIENTS)))?;
         ip(&format!("addr add {}/24 dev br0", address(CLIENTS)))?;
         ip("link set br0 up")?;
-        Ok(Net {
-            cuts: RefCell::default(),
-            abilities: Cell::new(None),
-            journal,
-        })
+        Ok(Net { cuts: RefCell::default(), abilities: Cell::new(None), journal })
     }
 
     /// Adds a node's namespace.
     pub(super) fn add(&self, node: u64) -> anyhow::Result<()> {
         ip(&format!("netns add node{node}"))?;
-        ip(&format!(
-            "link add veth{node} type veth peer name eth0 netns node{node}"
-        ))?;
+        ip(&format!("link add veth{node} type veth peer name eth0 netns node{node}"))?;
         ip(&format!("link set veth{node} master br0 up"))?;
         for line in [
             "link set lo up".to_owned(),
@@ -148,10 +142,7 @@ impl Net {
             let hook = format!("{{ type filter hook {chain} priority 0 ; }}");
             inside(node, &format!("nft add chain inet chaos {chain} {hook}"))?;
             let random = format!("numgen random mod 1000 < {permille} drop");
-            inside(
-                node,
-                &format!("nft add rule inet chaos {chain} {device} eth0 {random}"),
-            )?;
+            inside(node, &format!("nft add rule inet chaos {chain} {device} eth0 {random}"))?;
         }
         Ok(())
     }

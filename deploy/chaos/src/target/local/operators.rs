@@ -25,9 +25,8 @@ impl Local {
         let mut command = tokio::process::Command::new(self.binary.borrow().as_path());
         command.arg("cluster").args(words).kill_on_drop(true);
         let output = tokio::time::timeout(DRAIN_LIMIT, command.output());
-        let output = output
-            .await
-            .with_context(|| format!("cluster {words:?} takes too long"))??;
+        let output =
+            output.await.with_context(|| format!("cluster {words:?} takes too long"))??;
         let error = String::from_utf8_lossy(&output.stderr).trim().to_owned();
         ensure!(output.status.success(), "cluster {words:?}: {error}");
         Ok(())
@@ -45,22 +44,14 @@ impl Local {
     pub(in crate::target) fn leaver(&self, rng: &mut Rng, joined: Option<u64>) -> u64 {
         let members = self.members();
         let may = |node: &&u64| Some(**node) != joined && **node != self.small;
-        let later: Vec<u64> = members
-            .iter()
-            .filter(may)
-            .copied()
-            .filter(|node| *node > self.founders)
-            .collect();
+        let later: Vec<u64> =
+            members.iter().filter(may).copied().filter(|node| *node > self.founders).collect();
         let any: Vec<u64> = members.iter().filter(may).copied().collect();
         *rng.pick(if later.is_empty() { &any } else { &later })
     }
 
     pub(in crate::target) async fn leave(&self, node: u64) -> anyhow::Result<()> {
-        let at = self
-            .members()
-            .into_iter()
-            .find(|other| *other != node)
-            .unwrap_or(node);
+        let at = self.members().into_iter().find(|other| *other != node).unwrap_or(node);
         let number = self.number(node).await.to_string();
         self.cluster(at, &["drain", &number, "--wait"]).await?;
         self.cluster(at, &["remove", &number]).await?;
@@ -78,8 +69,7 @@ impl Local {
 
     pub(in crate::target) async fn recover_catalog(&self, node: u64) -> anyhow::Result<()> {
         let data = self.node(node)?.data.join("data").display().to_string();
-        self.operate(&["unsafe-recover", "catalog", "--data-dir", &data, "--yes"])
-            .await
+        self.operate(&["unsafe-recover", "catalog", "--data-dir", &data, "--yes"]).await
     }
 
     /// The catalog first takes all groups for unsettled: an order that was decided on before that

@@ -85,10 +85,7 @@ impl Process {
         }
         let out = OpenOptions::new().create(true).append(true).open(&self.log)?;
         let mut command = Command::new("nsenter");
-        command
-            .arg(format!("--net={}", net::namespace(self.node)))
-            .arg("--")
-            .arg(binary);
+        command.arg(format!("--net={}", net::namespace(self.node))).arg("--").arg(binary);
         for (name, _) in std::env::vars_os() {
             // Settings of the person who started this are not the cluster's.
             if name.to_string_lossy().starts_with("MILLRACE_") && name != "MILLRACE_LOG" {
@@ -122,24 +119,19 @@ impl Process {
         if !self.wanted.get() {
             return;
         }
-        let what = format!(
-            "node {} ended by itself: {status}; it is started again",
-            self.node
-        );
+        let what = format!("node {} ended by itself: {status}; it is started again", self.node);
         let failures = self.failures.replace(self.failures.get() + 1);
         if self.may_end.get() || failures > 0 {
             // The first time says what is wrong.
             self.journal.note(what);
         } else {
-            self.journal
-                .wrong("nodes stay up", format!("{what}\n{}", self.last_words()));
+            self.journal.wrong("nodes stay up", format!("{what}\n{}", self.last_words()));
         }
         tokio::time::sleep((PAUSE * 2_u32.pow(failures.min(8))).min(PAUSE_MAX)).await;
         if self.wanted.get() {
             let binary = self.binary.borrow().clone();
             if let Err(error) = self.begin(&binary) {
-                self.journal
-                    .wrong("nodes stay up", format!("node {}: {error:#}", self.node));
+                self.journal.wrong("nodes stay up", format!("node {}: {error:#}", self.node));
             }
         }
     }

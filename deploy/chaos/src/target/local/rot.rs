@@ -32,11 +32,8 @@ pub(super) fn harm(data: &Path, rng: &mut Rng) -> anyhow::Result<String> {
         }
     }
     let directory = (*rng.pick(&directories)).clone();
-    let these: Vec<&PathBuf> = files
-        .iter()
-        .filter(|(of, _)| *of == directory)
-        .map(|(_, file)| file)
-        .collect();
+    let these: Vec<&PathBuf> =
+        files.iter().filter(|(of, _)| *of == directory).map(|(_, file)| file).collect();
     let path = *rng.pick(&these);
     let file = OpenOptions::new().read(true).write(true).open(path)?;
     let name = path.strip_prefix(data).unwrap_or(path).display();
@@ -104,11 +101,8 @@ mod tests {
 
     fn directory() -> tempfile::TempDir {
         let directory = tempfile::tempdir().unwrap();
-        for (name, bytes) in [
-            ("wal/1.wal", 9_000),
-            ("letters/4/1", 50),
-            ("checkpoints/4/2", 5_000),
-        ] {
+        for (name, bytes) in [("wal/1.wal", 9_000), ("letters/4/1", 50), ("checkpoints/4/2", 5_000)]
+        {
             let path = directory.path().join(name);
             std::fs::create_dir_all(path.parent().unwrap()).unwrap();
             std::fs::write(path, vec![7; bytes]).unwrap();

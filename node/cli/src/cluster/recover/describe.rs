@@ -58,12 +58,7 @@ fn of_group(
     now_ms: u64,
 ) -> String {
     let quarantined = quarantined(group, status);
-    let mut text = format!(
-        "group {} of the {}, epoch {}\n",
-        group.id,
-        holder(group),
-        group.epoch
-    );
+    let mut text = format!("group {} of the {}, epoch {}\n", group.id, holder(group), group.epoch);
     let states = &group.replica_states;
     for node in members(group) {
         let is_alive = status.nodes.iter().any(|line| line.id == node && line.alive);
@@ -92,12 +87,10 @@ fn of_group(
         return text;
     }
     let replica = states.iter().find(|replica| replica.node == survivor);
-    let since = replica
-        .and_then(|replica| seconds_since(replica, now_ms))
-        .map_or_else(
-            || "since it was parked there".to_owned(),
-            |ago| format!("in the last {ago} s"),
-        );
+    let since = replica.and_then(|replica| seconds_since(replica, now_ms)).map_or_else(
+        || "since it was parked there".to_owned(),
+        |ago| format!("in the last {ago} s"),
+    );
     let _ = writeln!(
         text,
         "  -> node {survivor} survives. Writes and deletes that were acknowledged {since} may be lost."
@@ -132,15 +125,8 @@ mod tests {
         let group = group(7, "0/r/q", &[1, 2, 3, 4, 5, 6, 7], states);
         let mut status = with(&[1, 2, 3, 5], vec![group]);
         quarantine(&mut status, 5, 7);
-        let request = pb::UnsafeRecoverRequest {
-            group: 7,
-            survivor: 3,
-            ..Default::default()
-        };
-        let plan = Plan {
-            requests: vec![request],
-            left_out: vec!["group 9 is gone".to_owned()],
-        };
+        let request = pb::UnsafeRecoverRequest { group: 7, survivor: 3, ..Default::default() };
+        let plan = Plan { requests: vec![request], left_out: vec!["group 9 is gone".to_owned()] };
         let text = cost(&plan, &status, 72_000);
         for part in [
             "node 1: log up to entry 50 of term 3",
@@ -159,15 +145,8 @@ mod tests {
         let mut parked = replica(1, 3, 50);
         parked.applied_ms = 0;
         let status = with(&[1], vec![group(7, "0/r/q", &[1, 2, 3], vec![parked])]);
-        let request = pb::UnsafeRecoverRequest {
-            group: 7,
-            survivor: 1,
-            ..Default::default()
-        };
-        let plan = Plan {
-            requests: vec![request],
-            left_out: Vec::new(),
-        };
+        let request = pb::UnsafeRecoverRequest { group: 7, survivor: 1, ..Default::default() };
+        let plan = Plan { requests: vec![request], left_out: Vec::new() };
         let text = cost(&plan, &status, 72_000);
         assert!(text.contains("50 entries applied, parked\n"), "{text}");
         assert!(text.contains("acknowledged since it was parked there"), "{text}");

@@ -20,9 +20,7 @@ pub(super) fn replica_of(
     last_index: u64,
     voters: &[&[u64]],
 ) -> pb::ReplicaState {
-    let set = |nodes: &&[u64]| pb::VoterSet {
-        nodes: nodes.to_vec(),
-    };
+    let set = |nodes: &&[u64]| pb::VoterSet { nodes: nodes.to_vec() };
     pb::ReplicaState {
         voters: voters.iter().map(set).collect(),
         ..replica(node, last_term, last_index)
@@ -54,30 +52,18 @@ pub(super) fn cluster(alive: &[u64]) -> pb::ClusterStatus {
         closed: Some(pb::ClosedReplicas::default()),
         ..Default::default()
     };
-    pb::ClusterStatus {
-        nodes: alive.iter().map(node).collect(),
-        ..Default::default()
-    }
+    pb::ClusterStatus { nodes: alive.iter().map(node).collect(), ..Default::default() }
 }
 
 pub(super) fn with(alive: &[u64], groups: Vec<pb::Group>) -> pb::ClusterStatus {
-    pb::ClusterStatus {
-        groups,
-        ..cluster(alive)
-    }
+    pb::ClusterStatus { groups, ..cluster(alive) }
 }
 
 pub(super) fn closed(status: &mut pb::ClusterStatus, node: u64, groups: &[u64]) {
     let node = status.nodes.iter_mut().find(|line| line.id == node).unwrap();
-    node.closed = Some(pb::ClosedReplicas {
-        groups: groups.to_vec(),
-    });
+    node.closed = Some(pb::ClosedReplicas { groups: groups.to_vec() });
 }
 
 pub(super) fn quarantine(status: &mut pb::ClusterStatus, node: u64, group: u64) {
-    status.quarantined.push(pb::QuarantinedReplica {
-        node,
-        group,
-        ..Default::default()
-    });
+    status.quarantined.push(pb::QuarantinedReplica { node, group, ..Default::default() });
 }

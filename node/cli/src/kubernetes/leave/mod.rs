@@ -90,17 +90,12 @@ async fn ask(api: &ApiServer, pod: &str) -> anyhow::Result<PodOutcome> {
 
 /// Drains this node and removes it from its cluster. Its node id may differ from the pod's ordinal.
 async fn depart(env: &Env, flags: &Flags) -> anyhow::Result<()> {
-    let me = status::ask(env, &flags.admin)
-        .await
-        .context("this node does not respond")?;
+    let me = status::ask(env, &flags.admin).await.context("this node does not respond")?;
     if me.cluster.is_empty() {
         tracing::info!("this node has not joined a cluster");
         return Ok(());
     }
-    tracing::info!(
-        node = me.node,
-        "the StatefulSet was scaled down: leaving the cluster"
-    );
+    tracing::info!(node = me.node, "the StatefulSet was scaled down: leaving the cluster");
     cluster::command::leave(env, &flags.server, me.node).await
 }
 

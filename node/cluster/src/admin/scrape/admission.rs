@@ -40,10 +40,7 @@ mod tests {
             collect(&admission, &Watched::default(), &mut page);
             page.lines(&ADMISSION_FULL)
         };
-        let full = Full {
-            disk: true,
-            memory: false,
-        };
+        let full = Full { disk: true, memory: false };
         assert_eq!(lines(), ["{resource=\"disk\"} 0", "{resource=\"memory\"} 0"]);
         admission.set_own(full);
         assert_eq!(lines(), ["{resource=\"disk\"} 1", "{resource=\"memory\"} 0"]);

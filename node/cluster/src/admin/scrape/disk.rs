@@ -57,10 +57,7 @@ impl DiskUsage {
     fn look(&self, host: &dyn Host, data_dir: &Path) {
         // A missing directory counts as empty.
         let parts = PARTS.map(|part| (part, host.occupied(&data_dir.join(part)).unwrap_or(0)));
-        let found = Found {
-            parts: parts.to_vec(),
-            space: host.space(data_dir),
-        };
+        let found = Found { parts: parts.to_vec(), space: host.space(data_dir) };
         *self.0.lock() = found;
     }
 
@@ -95,10 +92,7 @@ mod tests {
         }
 
         fn space(&self, _: &Path) -> Option<Space> {
-            Some(Space {
-                total_bytes: 100,
-                free_bytes: 60,
-            })
+            Some(Space { total_bytes: 100, free_bytes: 60 })
         }
 
         fn memory_limit(&self) -> Option<u64> {

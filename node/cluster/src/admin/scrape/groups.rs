@@ -32,31 +32,18 @@ pub(super) fn look(group: &Group, groups: &Groups, catalog: Option<&CatalogView>
     let labels = || [id.clone().into(), queue.clone().into()];
     let (leadership, progress) = (group.leadership(), group.progress());
     page.gauge(&GROUP_LEADS, labels(), leadership.leads);
-    page.gauge(
-        &GROUP_LEADER,
-        labels(),
-        leadership.leader.map_or(0, |node| node.0),
-    );
+    page.gauge(&GROUP_LEADER, labels(), leadership.leader.map_or(0, |node| node.0));
     page.gauge(&GROUP_TERM, labels(), leadership.term);
     page.gauge(&GROUP_LAST, labels(), progress.last);
     page.gauge(&GROUP_APPLIED, labels(), progress.applied);
     page.gauge(&GROUP_CHECKPOINTED, labels(), progress.checkpointed);
     page.gauge(&GROUP_FIRST, labels(), progress.first);
     page.gauge(&GROUP_LOG, labels(), groups.wal().bytes_since_purge(group.id()));
-    page.gauge(
-        &GROUP_BYTES,
-        labels(),
-        group.replica().read(Machine::message_bytes),
-    );
+    page.gauge(&GROUP_BYTES, labels(), group.replica().read(Machine::message_bytes));
     page.gauge(&GROUP_WAITING, labels(), group.waiting());
     for follower in group.followers() {
-        let labels = || {
-            [
-                id.clone().into(),
-                queue.clone().into(),
-                follower.node.0.to_string().into(),
-            ]
-        };
+        let labels =
+            || [id.clone().into(), queue.clone().into(), follower.node.0.to_string().into()];
         if let Some(lag) = follower.lag {
             page.gauge(&GROUP_FOLLOWER_LAG, labels(), lag);
         }

@@ -47,9 +47,7 @@ fn remembered(calls: &WindowStats, page: &mut Page) {
 
 fn diverged(groups: &Groups) -> usize {
     let groups = groups.list();
-    let diverged = groups
-        .iter()
-        .filter(|group| group.verification().divergence.is_some());
+    let diverged = groups.iter().filter(|group| group.verification().divergence.is_some());
     diverged.count()
 }
 
@@ -94,11 +92,7 @@ mod tests {
             records: counted(1, 4, 4),
             bytes: counted(256, 4, 800),
         };
-        let stats = WalStats {
-            queued_bytes: 12,
-            live_segments: 3,
-            ..Default::default()
-        };
+        let stats = WalStats { queued_bytes: 12, live_segments: 3, ..Default::default() };
         let checkpoint = CheckpointStats {
             written_ns: counted(1_000_000, 1, 500_000),
             failed: 2,
@@ -106,20 +100,12 @@ mod tests {
             waiting: 4,
             put_aside: 7,
         };
-        let through = Proposals {
-            in_flight: 1,
-            batches: 5,
-            commands: 50,
-            rejected: 6,
-        };
+        let through = Proposals { in_flight: 1, batches: 5, commands: 50, rejected: 6 };
         let mut page = Page::new(METRICS);
         log(&stats, &batches, &mut page);
         checkpoints(&checkpoint, &mut page);
         proposals(&through, &mut page);
-        let calls = WindowStats {
-            bytes: 70,
-            forgotten_early: 8,
-        };
+        let calls = WindowStats { bytes: 70, forgotten_early: 8 };
         remembered(&calls, &mut page);
         let text = page.render();
         for line in [

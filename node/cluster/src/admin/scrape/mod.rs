@@ -61,11 +61,7 @@ pub struct Live {
 impl Live {
     /// Starts all counts at zero.
     pub(crate) fn new(journal: Journal) -> Live {
-        Live {
-            panics: Arc::new(Panics::new(journal.clone())),
-            journal,
-            ..Live::default()
-        }
+        Live { panics: Arc::new(Panics::new(journal.clone())), journal, ..Live::default() }
     }
 
     fn collect_journal(&self, page: &mut Page) {
@@ -122,9 +118,7 @@ impl Sources {
         self.each(&open, |group| state.look(group, &self.live.seen)).await;
         page.gauge(&GROUPS_PARKED, [], self.groups.parked_count());
         state.collect(&self.live.seen, &mut page);
-        self.live
-            .requests
-            .collect(self.limits.connections, self.limits.polls, &mut page);
+        self.live.requests.collect(self.limits.connections, self.limits.polls, &mut page);
         self.live.panics.collect(&mut page);
         self.live.collect_journal(&mut page);
         self.polls.collect(&mut page);

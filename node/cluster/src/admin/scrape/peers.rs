@@ -27,11 +27,7 @@ fn show(node: NodeId, is_connected: bool, unanswered: Unanswered, page: &mut Pag
         ("timeout", unanswered.timeout),
         ("overloaded", unanswered.overloaded),
     ] {
-        page.counter(
-            &PEER_UNANSWERED,
-            [node.0.to_string().into(), reason.into()],
-            calls,
-        );
+        page.counter(&PEER_UNANSWERED, [node.0.to_string().into(), reason.into()], calls);
     }
 }
 

@@ -48,11 +48,8 @@ mod tests {
 
     #[test]
     fn a_process_is_told_as_other_programs_tell_it() {
-        let me = NodeRecord {
-            node_id: 3,
-            version: "1.2.3+level.1".to_owned(),
-            ..Default::default()
-        };
+        let me =
+            NodeRecord { node_id: 3, version: "1.2.3+level.1".to_owned(), ..Default::default() };
         let usage = ProcessUsage {
             cpu: Duration::from_millis(1_500),
             resident_bytes: 10,

@@ -132,11 +132,8 @@ impl State {
 impl History {
     fn note(&mut self, group: GroupId, leadership: Leadership) {
         let look = self.look;
-        let known = self.groups.entry(group).or_insert(Known {
-            term: leadership.term,
-            led_in: 0,
-            look,
-        });
+        let known =
+            self.groups.entry(group).or_insert(Known { term: leadership.term, led_in: 0, look });
         known.look = look;
         self.terms += leadership.term.saturating_sub(known.term);
         known.term = known.term.max(leadership.term);
@@ -164,11 +161,7 @@ mod tests {
     const TIMEOUT: Duration = Duration::from_millis(100);
 
     fn leadership(term: u64, leader: Option<u64>) -> Leadership {
-        Leadership {
-            term,
-            leader: leader.map(NodeId),
-            leads: leader == Some(1),
-        }
+        Leadership { term, leader: leader.map(NodeId), leads: leader == Some(1) }
     }
 
     fn follower(node: u64, lag: u64, heard_ms: u64) -> Follower {
@@ -181,12 +174,7 @@ mod tests {
     }
 
     fn counted(groups: &[(Leadership, &[Follower])]) -> State {
-        let progress = Progress {
-            last: 10,
-            applied: 8,
-            checkpointed: 5,
-            first: 1,
-        };
+        let progress = Progress { last: 10, applied: 8, checkpointed: 5, first: 1 };
         let mut state = State::new(TIMEOUT);
         for (leadership, followers) in groups {
             state.count(*leadership, progress, followers);
@@ -199,15 +187,8 @@ mod tests {
         let led = leadership(3, Some(1));
         let (fit, silent, behind) =
             (follower(2, 0, 50), follower(3, 0, 600), follower(3, 20_000, 50));
-        let learner = Follower {
-            votes: false,
-            ..behind
-        };
-        let unknown = Follower {
-            lag: None,
-            heard: None,
-            ..fit
-        };
+        let learner = Follower { votes: false, ..behind };
+        let unknown = Follower { lag: None, heard: None, ..fit };
         let noticed = |followers: &[Follower]| {
             let state = counted(&[(led, followers)]);
             (state.degraded, state.critical)
@@ -255,23 +236,10 @@ mod tests {
             history.end_look();
             (history.terms, history.leaderships, history.groups.len())
         };
-        assert_eq!(
-            look(&[(1, leadership(7, Some(1))), (2, leadership(1, Some(2)))]),
-            (0, 1, 2)
-        );
-        assert_eq!(
-            look(&[(1, leadership(7, Some(1))), (2, leadership(1, Some(2)))]),
-            (0, 1, 2)
-        );
-        assert_eq!(
-            look(&[(1, leadership(9, Some(1))), (2, leadership(2, Some(1)))]),
-            (3, 3, 2)
-        );
+        assert_eq!(look(&[(1, leadership(7, Some(1))), (2, leadership(1, Some(2)))]), (0, 1, 2));
+        assert_eq!(look(&[(1, leadership(7, Some(1))), (2, leadership(1, Some(2)))]), (0, 1, 2));
+        assert_eq!(look(&[(1, leadership(9, Some(1))), (2, leadership(2, Some(1)))]), (3, 3, 2));
         assert_eq!(look(&[(1, leadership(9, Some(2)))]), (3, 3, 2));
-        assert_eq!(
-            look(&[(1, leadership(9, Some(2)))]).2,
-            1,
-            "a closed group is forgotten"
-        );
+        assert_eq!(look(&[(1, leadership(9, Some(2)))]).2, 1, "a closed group is forgotten");
     }
 }

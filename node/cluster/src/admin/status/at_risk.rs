@@ -22,14 +22,11 @@ pub(super) fn mark(status: &mut pb::ClusterStatus) {
         };
         let states = group.replica_states.iter();
         let latest = states.max_by_key(|state| (state.last_term, state.last_index));
-        let without_spare = latest
-            .into_iter()
-            .flat_map(|state| &state.voters)
-            .find_map(|set| {
-                let missing: Vec<u64> = set.nodes.iter().copied().filter(is_missing).collect();
-                let has_spare = (missing.len() + 1) * 2 < set.nodes.len();
-                (!missing.is_empty() && !has_spare).then_some(missing)
-            });
+        let without_spare = latest.into_iter().flat_map(|state| &state.voters).find_map(|set| {
+            let missing: Vec<u64> = set.nodes.iter().copied().filter(is_missing).collect();
+            let has_spare = (missing.len() + 1) * 2 < set.nodes.len();
+            (!missing.is_empty() && !has_spare).then_some(missing)
+        });
         group.missing_voters = without_spare.unwrap_or_default();
     }
 }
@@ -57,21 +54,13 @@ pub(super) fn advice(status: &pb::ClusterStatus) -> String {
     let mut text = format!("\n{}:\n", count_at_risk(groups.len()));
     for group in groups.iter().take(NAMED_MAX) {
         let (id, name) = (GroupId(group.id), group.queue.as_ref().unwrap_or(&group.kind));
-        let _ = writeln!(
-            text,
-            "  {id} ({name}) is missing nodes {:?}",
-            group.missing_voters
-        );
+        let _ = writeln!(text, "  {id} ({name}) is missing nodes {:?}", group.missing_voters);
     }
     if groups.len() > NAMED_MAX {
         let _ = writeln!(text, "  and {} more", groups.len() - NAMED_MAX);
     }
     let is_missed = |node: u64| groups.iter().any(|group| group.missing_voters.contains(&node));
-    for node in status
-        .nodes
-        .iter()
-        .filter(|node| !node.alive && is_missed(node.id))
-    {
+    for node in status.nodes.iter().filter(|node| !node.alive && is_missed(node.id)) {
         let _ = writeln!(
             text,
             "Restart node {0}. If its disk is lost, add a node (millrace cluster add), then run: \
@@ -87,27 +76,18 @@ mod tests {
     use super::*;
 
     fn missing(voters: u64, dead: &[u64], quarantined: &[u64]) -> Vec<u64> {
-        let node = |id| pb::Node {
-            id,
-            alive: !dead.contains(&id),
-            ..pb::Node::default()
-        };
+        let node = |id| pb::Node { id, alive: !dead.contains(&id), ..pb::Node::default() };
         let replica = |node: &u64| pb::QuarantinedReplica {
             node: *node,
             ..pb::QuarantinedReplica::default()
         };
         let state = pb::ReplicaState {
-            voters: vec![pb::VoterSet {
-                nodes: (1..=voters).collect(),
-            }],
+            voters: vec![pb::VoterSet { nodes: (1..=voters).collect() }],
             ..pb::ReplicaState::default()
         };
         let mut status = pb::ClusterStatus {
             nodes: (1..=6).map(node).collect(),
-            groups: vec![pb::Group {
-                replica_states: vec![state],
-                ..pb::Group::default()
-            }],
+            groups: vec![pb::Group { replica_states: vec![state], ..pb::Group::default() }],
             quarantined: quarantined.iter().map(replica).collect(),
             ..pb::ClusterStatus::default()
         };

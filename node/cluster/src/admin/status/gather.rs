@@ -26,9 +26,7 @@ const PAGE_REPLICAS: usize = 2_000;
 /// # Errors
 /// If that node does not respond.
 pub async fn of_cluster(env: &Env, address: &str) -> anyhow::Result<pb::ClusterStatus> {
-    let first = ask_all(env, address)
-        .await
-        .with_context(|| format!("no status from {address}"))?;
+    let first = ask_all(env, address).await.with_context(|| format!("no status from {address}"))?;
     let others = first.members.iter().filter(|member| member.id != first.node);
     let asked = others.map(async |member| {
         let status = ask_all(env, &member.admin).await.ok()?;
@@ -41,9 +39,7 @@ pub async fn of_cluster(env: &Env, address: &str) -> anyhow::Result<pb::ClusterS
     answers.insert(first.node, first);
     let groups = group_lines(&answers);
     let level = answers.values().map(|answer| answer.level).max().unwrap_or(0);
-    let below = groups
-        .iter()
-        .filter(|group| group.leader.is_some() && group.level < level);
+    let below = groups.iter().filter(|group| group.leader.is_some() && group.level < level);
     let mut status = pb::ClusterStatus {
         cluster,
         level,
@@ -161,11 +157,7 @@ fn replica_state(node: u64, replica: &Replica) -> pb::ReplicaState {
         applied: replica.applied,
         applied_ms: replica.applied_ms,
         leads: replica.leads_with_lease,
-        voters: replica
-            .voters
-            .iter()
-            .map(|set| pb::VoterSet { nodes: set.clone() })
-            .collect(),
+        voters: replica.voters.iter().map(|set| pb::VoterSet { nodes: set.clone() }).collect(),
     }
 }
 
@@ -190,10 +182,7 @@ async fn ask_all(env: &Env, address: &str) -> anyhow::Result<NodeStatus> {
         let page = ask_page(env, address, Page { from, ..first }).await?;
         status.replicas.extend(page.replicas);
         status.quarantined.extend(page.quarantined);
-        status.closed = status
-            .closed
-            .zip(page.closed)
-            .map(|(one, other)| [one, other].concat());
+        status.closed = status.closed.zip(page.closed).map(|(one, other)| [one, other].concat());
         status.next = page.next.filter(|next| *next > from);
     }
     Ok(status)
@@ -214,7 +203,5 @@ async fn ask_page(env: &Env, address: &str, page: Page) -> anyhow::Result<NodeSt
         let status = answer.and_then(|answer| serde_json::from_slice(answer.body()).ok());
         status.context("that address is not a Millrace admin listener (--admin-listen, port 4568)")
     };
-    tokio::time::timeout(ASK_TIMEOUT, asking)
-        .await
-        .context("request timed out")?
+    tokio::time::timeout(ASK_TIMEOUT, asking).await.context("request timed out")?
 }

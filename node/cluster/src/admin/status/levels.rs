@@ -7,11 +7,7 @@ use crate::admin::pb;
 
 /// Formats the feature levels as a table.
 pub fn levels(status: &pb::ClusterStatus) -> String {
-    let mut rows = vec![
-        ["NODE", "VERSION", "LEVEL", "HELD", "STATE"]
-            .map(str::to_owned)
-            .to_vec(),
-    ];
+    let mut rows = vec![["NODE", "VERSION", "LEVEL", "HELD", "STATE"].map(str::to_owned).to_vec()];
     for node in &status.nodes {
         let held = if node.held { "held" } else { "-" };
         let state = if node.alive { "answers" } else { "unreachable" };
@@ -31,12 +27,8 @@ pub(super) fn level_line(status: &pb::ClusterStatus) -> String {
     let level = status.level;
     let held: Vec<u64> = status.nodes.iter().filter(|n| n.held).map(|n| n.id).collect();
     let highest = status.nodes.iter().map(|n| n.level).max().unwrap_or(level);
-    let lacking: Vec<u64> = status
-        .nodes
-        .iter()
-        .filter(|n| n.level < highest)
-        .map(|n| n.id)
-        .collect();
+    let lacking: Vec<u64> =
+        status.nodes.iter().filter(|n| n.level < highest).map(|n| n.id).collect();
     let mut line = format!("level {level}");
     if !held.is_empty() {
         let _ = write!(line, ", held by nodes {held:?}");

@@ -153,13 +153,7 @@ fn replica(me: u64, group: &Group, catalog: Option<&Arc<CatalogView>>) -> Replic
     let record = catalog.and_then(|c| c.read(|c| c.group(group.id()).cloned()));
     let placed = match &record {
         Some(record) => record.replicas.clone(),
-        None => group
-            .members()
-            .0
-            .iter()
-            .chain(&group.members().1)
-            .map(|n| n.0)
-            .collect(),
+        None => group.members().0.iter().chain(&group.members().1).map(|n| n.0).collect(),
     };
     Replica {
         group: group.id().0,
@@ -190,10 +184,7 @@ fn replica(me: u64, group: &Group, catalog: Option<&Arc<CatalogView>>) -> Replic
 
 /// The groups that have data on this node's disk, or `None` on an error or a timeout.
 async fn on_disk(groups: &Groups) -> Option<BTreeSet<GroupId>> {
-    tokio::time::timeout(DISK_TIMEOUT, groups.on_disk())
-        .await
-        .ok()?
-        .ok()
+    tokio::time::timeout(DISK_TIMEOUT, groups.on_disk()).await.ok()?.ok()
 }
 
 /// The groups in a range that are on the disk, or were placed here when they were created.
@@ -211,9 +202,7 @@ fn expected(
     let mut groups: BTreeSet<u64> = with_log.map(|id| id.0).collect();
     if let Some(catalog) = catalog {
         catalog.read(|c| {
-            let records = c
-                .groups_from(first)
-                .take_while(|group| group.group_id < range.end);
+            let records = c.groups_from(first).take_while(|group| group.group_id < range.end);
             let here =
                 records.filter(|group| group.is_initial_member(me) && group.members.contains(&me));
             groups.extend(here.map(|group| group.group_id));
@@ -234,9 +223,7 @@ fn quarantined(groups: &Groups, catalog: Option<&Arc<CatalogView>>) -> Vec<Quara
         reason: quarantine.broken.reason,
         since_ms: quarantine.since.0,
         version: quarantine.version,
-        log_file: groups
-            .evicted_log_path(quarantine.group)
-            .map(|file| file.display().to_string()),
+        log_file: groups.evicted_log_path(quarantine.group).map(|file| file.display().to_string()),
     };
     groups.quarantined().into_iter().map(replica).collect()
 }

@@ -14,11 +14,9 @@ use crate::admin::pb;
 /// Formats the cluster status as tables of nodes and groups.
 pub fn table(status: &pb::ClusterStatus) -> String {
     let mut nodes = vec![
-        [
-            "NODE", "API", "ADMIN", "ZONE", "STATE", "REPLICAS", "LEADS", "BYTES", "CLOCK", "FULL",
-        ]
-        .map(str::to_owned)
-        .to_vec(),
+        ["NODE", "API", "ADMIN", "ZONE", "STATE", "REPLICAS", "LEADS", "BYTES", "CLOCK", "FULL"]
+            .map(str::to_owned)
+            .to_vec(),
     ];
     for n in &status.nodes {
         let state = match (n.alive, n.ready) {
@@ -43,19 +41,13 @@ pub fn table(status: &pb::ClusterStatus) -> String {
         ]);
     }
     let mut groups = vec![
-        [
-            "GROUP", "KIND", "QUEUE", "LEADER", "TERM", "REPLICAS", "LAG", "BYTES",
-        ]
-        .map(str::to_owned)
-        .to_vec(),
+        ["GROUP", "KIND", "QUEUE", "LEADER", "TERM", "REPLICAS", "LAG", "BYTES"]
+            .map(str::to_owned)
+            .to_vec(),
     ];
     for g in &status.groups {
-        let lag = g
-            .lag
-            .iter()
-            .map(|(node, lag)| format!("{node}:{lag}"))
-            .collect::<Vec<_>>()
-            .join(" ");
+        let lag =
+            g.lag.iter().map(|(node, lag)| format!("{node}:{lag}")).collect::<Vec<_>>().join(" ");
         groups.push(vec![
             GroupId(g.id).to_string(),
             g.kind.clone(),
@@ -104,10 +96,7 @@ fn summary(status: &pb::ClusterStatus) -> String {
         "held" => "Writes, expiry and deliveries are held until `millrace cluster resume`.\n",
         _ => "",
     };
-    format!(
-        "{ready} of {} nodes are ready; {served}{risk}\n{restore}",
-        status.nodes.len()
-    )
+    format!("{ready} of {} nodes are ready; {served}{risk}\n{restore}", status.nodes.len())
 }
 
 /// Lists problems that need an operator, and how to fix them.
@@ -139,15 +128,7 @@ fn quarantined_table(replicas: &[pb::QuarantinedReplica]) -> String {
     if replicas.is_empty() {
         return String::new();
     }
-    let head = [
-        "QUARANTINED",
-        "QUEUE",
-        "NODE",
-        "CAUSE",
-        "ENTRY",
-        "VERSION",
-        "REASON",
-    ];
+    let head = ["QUARANTINED", "QUEUE", "NODE", "CAUSE", "ENTRY", "VERSION", "REASON"];
     let mut rows = vec![head.map(str::to_owned).to_vec()];
     for replica in replicas {
         rows.push(vec![
@@ -155,9 +136,7 @@ fn quarantined_table(replicas: &[pb::QuarantinedReplica]) -> String {
             replica.queue.clone().unwrap_or_else(|| "-".to_owned()),
             replica.node.to_string(),
             replica.cause.clone(),
-            replica
-                .index
-                .map_or_else(|| "-".to_owned(), |index| index.to_string()),
+            replica.index.map_or_else(|| "-".to_owned(), |index| index.to_string()),
             replica.version.clone(),
             reason(replica),
         ]);
@@ -192,10 +171,7 @@ fn clock(node: &pb::Node) -> String {
 
 /// Names the resources of a node that are full.
 fn full(node: &pb::Node) -> String {
-    let full = Full {
-        disk: node.disk_full,
-        memory: node.memory_full,
-    };
+    let full = Full { disk: node.disk_full, memory: node.memory_full };
     if full == Full::default() {
         return "-".to_owned();
     }
@@ -215,11 +191,7 @@ fn damaged(status: &pb::ClusterStatus) -> String {
             );
         }
     }
-    if text.is_empty() {
-        text
-    } else {
-        format!("\n{text}")
-    }
+    if text.is_empty() { text } else { format!("\n{text}") }
 }
 
 fn leader(group: &pb::Group) -> String {
@@ -252,9 +224,7 @@ pub(super) fn columns(rows: &[Vec<String>]) -> String {
         let line: String = row
             .iter()
             .zip(&widths)
-            .fold(String::new(), |line, (cell, width)| {
-                line + &format!("{cell:<width$}  ")
-            });
+            .fold(String::new(), |line, (cell, width)| line + &format!("{cell:<width$}  "));
         let _ = writeln!(text, "{}", line.trim_end());
     }
     text

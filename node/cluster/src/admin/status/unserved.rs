@@ -7,10 +7,8 @@ pub(crate) fn unserved(group: &pb::Group) -> String {
     if group.leader.is_some() {
         return String::new();
     }
-    let latest = group
-        .replica_states
-        .iter()
-        .max_by_key(|state| (state.last_term, state.last_index));
+    let latest =
+        group.replica_states.iter().max_by_key(|state| (state.last_term, state.last_index));
     let Some(latest) = latest else {
         return "none of its replicas is reachable".to_owned();
     };
@@ -35,9 +33,7 @@ mod tests {
     fn a_group_without_a_majority_is_named_as_such() {
         let state = |node| pb::ReplicaState {
             node,
-            voters: vec![pb::VoterSet {
-                nodes: vec![1, 2, 3],
-            }],
+            voters: vec![pb::VoterSet { nodes: vec![1, 2, 3] }],
             ..pb::ReplicaState::default()
         };
         let group = |leader, nodes: &[u64]| pb::Group {
@@ -47,19 +43,10 @@ mod tests {
         };
         assert_eq!(unserved(&group(Some(1), &[1, 2])), "");
         assert_eq!(unserved(&group(None, &[1, 2])), "no leader has been elected yet");
-        assert_eq!(
-            unserved(&group(None, &[2])),
-            "no majority: nodes [1, 3] are unreachable"
-        );
-        let parked = |nodes| pb::Group {
-            parked: true,
-            ..group(None, nodes)
-        };
+        assert_eq!(unserved(&group(None, &[2])), "no majority: nodes [1, 3] are unreachable");
+        let parked = |nodes| pb::Group { parked: true, ..group(None, nodes) };
         assert_eq!(unserved(&parked(&[1, 2])), "");
-        assert_eq!(
-            unserved(&parked(&[2])),
-            "no majority: nodes [1, 3] are unreachable"
-        );
+        assert_eq!(unserved(&parked(&[2])), "no majority: nodes [1, 3] are unreachable");
         assert_eq!(unserved(&group(None, &[])), "none of its replicas is reachable");
     }
 }

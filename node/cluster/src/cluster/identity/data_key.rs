@@ -27,11 +27,7 @@ impl Identity {
         keys: &MasterKeys,
     ) -> Result<(), IdentityError> {
         let io = |e| IdentityError::Io(directory.to_owned(), e);
-        let is_new = || {
-            read(env, &directory.join(FILE))
-                .map(|file| file.is_none())
-                .map_err(io)
-        };
+        let is_new = || read(env, &directory.join(FILE)).map(|file| file.is_none()).map_err(io);
         env.disk.create_dir_all(directory).map_err(io)?;
         if !is_new()? {
             return Ok(());
@@ -41,14 +37,7 @@ impl Identity {
             return Ok(());
         }
         // Leftovers would be plaintext, or need a data key that is lost.
-        let parts = [
-            "wal",
-            "checkpoints",
-            "letters",
-            "segments",
-            "quarantine",
-            "journal",
-        ];
+        let parts = ["wal", "checkpoints", "letters", "segments", "quarantine", "journal"];
         let mut parts = parts.into_iter().map(|part| directory.join(part));
         if let Some(part) = parts.find(|part| has_files(env, part)) {
             return Err(IdentityError::DataWithoutIdentity(part));
@@ -67,8 +56,7 @@ impl Identity {
         let Some(wrapped) = &contents.data_key else {
             return Err(IdentityError::NotEncrypted(directory.to_owned()));
         };
-        keys.unlock(wrapped)
-            .map_err(|e| IdentityError::Key(directory.to_owned(), e))
+        keys.unlock(wrapped).map_err(|e| IdentityError::Key(directory.to_owned(), e))
     }
 
     /// Wraps the data key with the current master key. Call it only with the log's lock, or a
@@ -82,29 +70,17 @@ impl Identity {
         let Some(old) = self.contents.data_key.clone() else {
             return Err(IdentityError::NotEncrypted(directory));
         };
-        let new = keys
-            .rewrap(&old)
-            .map_err(|e| IdentityError::Key(directory.clone(), e))?;
+        let new = keys.rewrap(&old).map_err(|e| IdentityError::Key(directory.clone(), e))?;
         let failed = |e| IdentityError::Rotation(directory, old.master_key_id.clone(), e);
         let Some(new) = new else {
             // The previous process may have died between its rename and its sync.
             self.env.disk.sync_dir(&self.directory).map_err(failed)?;
-            tracing::info!(
-                master_key_id = old.master_key_id,
-                "the data directory is encrypted"
-            );
+            tracing::info!(master_key_id = old.master_key_id, "the data directory is encrypted");
             return Ok(());
         };
-        let rotated = Contents {
-            data_key: Some(new.clone()),
-            ..self.contents.clone()
-        };
+        let rotated = Contents { data_key: Some(new.clone()), ..self.contents.clone() };
         self.become_durably(rotated).map_err(failed)?;
-        tracing::info!(
-            from = old.master_key_id,
-            to = new.master_key_id,
-            "rotated the master key"
-        );
+        tracing::info!(from = old.master_key_id, to = new.master_key_id, "rotated the master key");
         Ok(())
     }
 }
@@ -127,7 +103,5 @@ pub(super) fn check_cipher(
 fn has_files(env: &Env, directory: &Path) -> bool {
     let is_empty = |path: &Path| env.disk.list(path).is_ok_and(|entries| entries.is_empty());
     let entries = env.disk.list(directory).unwrap_or_default();
-    entries
-        .iter()
-        .any(|entry| !entry.ends_with("lost+found") && !is_empty(entry))
+    entries.iter().any(|entry| !entry.ends_with("lost+found") && !is_empty(entry))
 }

@@ -70,9 +70,6 @@ mod tests {
         let written = when_there_is_room(|| answers.pop().expect("nobody asks again")).await;
         assert_eq!(written.expect("there was room in the end"), 7);
         let broken = when_there_is_room::<()>(|| Err(io::ErrorKind::Other.into())).await;
-        assert_eq!(
-            broken.expect_err("the disk is broken").kind(),
-            io::ErrorKind::Other
-        );
+        assert_eq!(broken.expect_err("the disk is broken").kind(), io::ErrorKind::Other);
     }
 }

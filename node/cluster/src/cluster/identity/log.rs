@@ -32,10 +32,7 @@ impl Identity {
         if self.contents.has_log {
             return Ok(());
         }
-        let owning = Contents {
-            has_log: true,
-            ..self.contents.clone()
-        };
+        let owning = Contents { has_log: true, ..self.contents.clone() };
         self.become_durably(owning).map_err(io)
     }
 }

@@ -119,10 +119,7 @@ impl Identity {
     /// # Errors
     /// If the write fails. Nothing has changed then.
     pub(crate) fn spend(&mut self) -> io::Result<()> {
-        self.become_durably(Contents {
-            spent: true,
-            ..self.contents.clone()
-        })
+        self.become_durably(Contents { spent: true, ..self.contents.clone() })
     }
 
     /// The feature level required to read the directory.
@@ -139,10 +136,7 @@ impl Identity {
         if level <= self.level() {
             return Ok(());
         }
-        self.become_durably(Contents {
-            level: level.0,
-            ..self.contents.clone()
-        })
+        self.become_durably(Contents { level: level.0, ..self.contents.clone() })
     }
 
     /// Writes the file before updating memory. The node must not act on state that a restart would
@@ -179,11 +173,7 @@ impl Identity {
             let owner = NodeId(contents.node_id);
             return Err(IdentityError::Another(directory.to_owned(), owner, node));
         }
-        Ok(Identity {
-            env: env.clone(),
-            directory: directory.to_owned(),
-            contents,
-        })
+        Ok(Identity { env: env.clone(), directory: directory.to_owned(), contents })
     }
 
     /// Opens the identity in a directory, whatever its node id.
@@ -248,10 +238,7 @@ impl Identity {
     }
 
     fn promise_durably(&mut self, promised_to: Option<Founder>) -> io::Result<()> {
-        self.become_durably(Contents {
-            promised_to,
-            ..self.contents.clone()
-        })
+        self.become_durably(Contents { promised_to, ..self.contents.clone() })
     }
 
     /// Bootstraps a cluster with `founders`, which have all promised. Returns false if this node
@@ -299,11 +286,7 @@ fn check_format(env: &Env, directory: &Path, contents: &Contents) -> Result<(), 
     let what = || format!("data directory {}", directory.display());
     // Unlike an entry or a state, a directory always has a level.
     if level < Level::OLDEST {
-        return Err(LevelError::TooOld {
-            what: what(),
-            level,
-        }
-        .into());
+        return Err(LevelError::TooOld { what: what(), level }.into());
     }
     Ok(LevelError::check(level, env.level, what)?)
 }

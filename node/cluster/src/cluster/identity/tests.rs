@@ -29,10 +29,7 @@ fn what_could_not_be_written_is_not_believed() {
     assert!(identity.belong("cluster", Vec::new()).is_err());
     assert_eq!(identity.cluster(), "");
     std::fs::remove_dir(&obstacle).unwrap();
-    assert!(
-        identity.promise(&node(3, "b")).unwrap(),
-        "nothing was promised to a"
-    );
+    assert!(identity.promise(&node(3, "b")).unwrap(), "nothing was promised to a");
 }
 
 #[test]
@@ -44,17 +41,10 @@ fn a_promise_is_exclusive_and_survives() {
     assert!(identity.promise(&a).unwrap(), "a repetition is agreed to");
     assert!(!identity.promise(&smaller).unwrap());
     assert!(!identity.promise(&node(6, "a reborn")).unwrap());
-    assert!(
-        !identity.found("cluster", Vec::new()).unwrap(),
-        "it promised to found nothing itself"
-    );
+    assert!(!identity.found("cluster", Vec::new()).unwrap(), "it promised to found nothing itself");
 
     identity.release(&smaller).unwrap();
-    assert_eq!(
-        identity.promised_to(),
-        Some(&a),
-        "another's word releases nothing"
-    );
+    assert_eq!(identity.promised_to(), Some(&a), "another's word releases nothing");
     identity.release(&a).unwrap();
     assert!(open(directory.path()).promise(&smaller).unwrap());
 }
@@ -101,10 +91,7 @@ fn a_log_is_taken_only_by_the_node_that_began_it() {
 
     std::fs::remove_file(directory.path().join(FILE)).unwrap();
     let foreign = open(directory.path()).own_log(&log);
-    assert!(
-        matches!(foreign, Err(IdentityError::LogOfAnother(_))),
-        "{foreign:?}"
-    );
+    assert!(matches!(foreign, Err(IdentityError::LogOfAnother(_))), "{foreign:?}");
 }
 
 #[test]
@@ -131,10 +118,7 @@ fn a_number_from_the_cluster_stays_until_the_node_is_taken_out() {
     let mut identity = open(directory.path());
     assert_eq!((identity.node(), identity.cluster()), (NodeId(9), "cluster"));
     let other = Identity::open(&Env::real().unwrap(), directory.path(), NodeId(9));
-    assert!(
-        matches!(other, Err(IdentityError::Another(..))),
-        "it was started as node 4"
-    );
+    assert!(matches!(other, Err(IdentityError::Another(..))), "it was started as node 4");
 
     identity.spend().unwrap();
     assert!(log.exists(), "whoever still runs is not disturbed");
@@ -157,10 +141,7 @@ fn a_directory_of_a_higher_level_is_rejected_and_left_as_it_is() {
     assert_eq!(open(directory.path()).level(), Level::NINE);
 
     let written = text();
-    let old = Env {
-        level: Level::EIGHT,
-        ..Env::real().unwrap()
-    };
+    let old = Env { level: Level::EIGHT, ..Env::real().unwrap() };
     let rejected = Identity::open(&old, directory.path(), ME).map(drop).unwrap_err();
     let expected = format!(
         "data directory {} has level 9, and this node knows levels up to 8",

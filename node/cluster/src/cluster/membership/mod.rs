@@ -71,8 +71,7 @@ impl Members {
         let (voters, learners) = catalog.group().members();
         let lags = catalog.group().lags();
         let is_level = |node: &&NodeId| {
-            lags.iter()
-                .any(|(n, lag)| n == *node && lag.is_some_and(|l| l < LAG_MAX))
+            lags.iter().any(|(n, lag)| n == *node && lag.is_some_and(|l| l < LAG_MAX))
         };
         let level = learners.iter().filter(is_level).copied().collect();
         let me = catalog.group().me();
@@ -88,16 +87,7 @@ impl Members {
             let zones = zoned.map(|node| (NodeId(node.node_id), node.zone.clone()));
             (nodes, staying, zones.collect())
         });
-        Members {
-            me,
-            nodes,
-            staying,
-            voters,
-            learners,
-            level,
-            there,
-            zones,
-        }
+        Members { me, nodes, staying, voters, learners, level, there, zones }
     }
 
     /// The target voters: current voters that are staying, plus as many others as needed.
@@ -115,11 +105,7 @@ impl Members {
         // An even number of voters adds no fault tolerance. Keep one, but never grow to one.
         if wanted.len().is_multiple_of(2)
             && wanted.len() > remaining.len()
-            && let Some(last) = wanted
-                .iter()
-                .rev()
-                .find(|node| !remaining.contains(node))
-                .copied()
+            && let Some(last) = wanted.iter().rev().find(|node| !remaining.contains(node)).copied()
         {
             wanted.remove(&last);
         }

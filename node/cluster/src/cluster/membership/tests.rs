@@ -55,11 +55,7 @@ fn votes_stay_with_those_who_are_there() {
 #[test]
 fn voters_come_in_pairs_of_learners_that_caught_up() {
     assert_eq!(wanted(&[1, 2, 3], &[], &[1], &[2, 3]), [1, 2, 3]);
-    assert_eq!(
-        wanted(&[1, 2, 3], &[], &[1], &[2]),
-        [1],
-        "two voters bear no loss either"
-    );
+    assert_eq!(wanted(&[1, 2, 3], &[], &[1], &[2]), [1], "two voters bear no loss either");
     assert_eq!(wanted(&[1, 2, 3, 4, 5], &[], &[1], &[2, 4, 5]), [1, 2, 4]);
     assert_eq!(wanted(&[1, 2, 3], &[], &[1, 2], &[3]), [1, 2, 3]);
     assert_eq!(wanted(&[1, 2, 3, 4, 5], &[], &[1, 2, 3], &[4]), [1, 2, 3]);
@@ -72,15 +68,8 @@ fn voters_come_in_pairs_of_learners_that_caught_up() {
 fn who_goes_votes_until_another_can() {
     assert_eq!(wanted(&[1, 2, 3, 4], &[3], &[1, 2, 3], &[4]), [1, 2, 4]);
     assert_eq!(wanted(&[1, 2, 3, 4], &[3], &[1, 2, 3], &[]), [1, 2, 3]);
-    assert_eq!(
-        wanted(&[1, 2, 3], &[3], &[1, 2, 3], &[]),
-        [1, 2, 3],
-        "nobody else is there"
-    );
-    assert_eq!(
-        wanted(&[1, 2, 3, 4, 5], &[4, 5], &[1, 2, 3, 4, 5], &[]),
-        [1, 2, 3]
-    );
+    assert_eq!(wanted(&[1, 2, 3], &[3], &[1, 2, 3], &[]), [1, 2, 3], "nobody else is there");
+    assert_eq!(wanted(&[1, 2, 3, 4, 5], &[4, 5], &[1, 2, 3, 4, 5], &[]), [1, 2, 3]);
     assert_eq!(wanted(&[1, 2, 3, 4, 5], &[5], &[1, 2, 3, 4, 5], &[]), [1, 2, 3]);
 }
 
@@ -91,10 +80,7 @@ fn all_voters_can_leave_at_once() {
         let (old, new) = all.split_at(usize::try_from(old).unwrap());
         let mut members = members_in(&[], &all, old, old, new);
         members.there = set(old);
-        assert!(
-            members.next_voters().len() <= members.wanted().len(),
-            "the new ones are away"
-        );
+        assert!(members.next_voters().len() <= members.wanted().len(), "the new ones are away");
         members.there = set(&all);
         for _ in 0..3 {
             let next = members.next_voters();
@@ -102,11 +88,7 @@ fn all_voters_can_leave_at_once() {
             members.level = &members.nodes - &next;
             members.voters = next;
         }
-        assert!(
-            members.voters.is_subset(&set(new)),
-            "{old:?}: {:?}",
-            members.voters
-        );
+        assert!(members.voters.is_subset(&set(new)), "{old:?}: {:?}", members.voters);
     }
 }
 
@@ -135,11 +117,7 @@ fn settle(zones: &[&str], going: &[u64], voters: &[u64]) -> (Vec<u64>, usize) {
     let nodes: Vec<u64> = (1..=zones.len() as u64).collect();
     let mut voters = voters.to_vec();
     for changes in 0..10 {
-        let level: Vec<u64> = nodes
-            .iter()
-            .copied()
-            .filter(|node| !voters.contains(node))
-            .collect();
+        let level: Vec<u64> = nodes.iter().copied().filter(|node| !voters.contains(node)).collect();
         let level: Vec<u64> = level.into_iter().filter(|node| !going.contains(node)).collect();
         let wanted = wanted_in(zones, &nodes, going, &voters, &level);
         if wanted == voters {
@@ -147,10 +125,7 @@ fn settle(zones: &[&str], going: &[u64], voters: &[u64]) -> (Vec<u64>, usize) {
         }
         let new = wanted.iter().filter(|node| !voters.contains(node)).count();
         let is_exchange = going.is_empty() && wanted.len() == voters.len();
-        assert!(
-            !is_exchange || new == 1,
-            "one vote at a time: {voters:?}, {wanted:?}"
-        );
+        assert!(!is_exchange || new == 1, "one vote at a time: {voters:?}, {wanted:?}");
         voters = wanted;
     }
     panic!("it does not come to rest: {voters:?}");
@@ -161,19 +136,11 @@ fn voters_are_spread_over_three_zones() {
     let six = ["a", "a", "b", "b", "c", "c"];
     assert_eq!(settle(&six, &[], &[1, 2, 3]), (vec![1, 2, 3, 4, 5], 1));
     let (voters, _) = settle(&["a", "a", "a", "b", "b", "b", "c", "c", "c"], &[], &[1, 2, 3]);
-    let in_zone = |first: u64| {
-        voters
-            .iter()
-            .filter(|node| (first..first + 3).contains(node))
-            .count()
-    };
+    let in_zone =
+        |first: u64| voters.iter().filter(|node| (first..first + 3).contains(node)).count();
     let mut counts = [in_zone(1), in_zone(4), in_zone(7)];
     counts.sort_unstable();
-    assert_eq!(
-        counts,
-        [1, 2, 2],
-        "{voters:?}: the loss of a zone leaves three of five"
-    );
+    assert_eq!(counts, [1, 2, 2], "{voters:?}: the loss of a zone leaves three of five");
     // Five that vote already in two zones: one vote moves, and no more.
     assert_eq!(
         settle(&["a", "a", "a", "b", "b", "c"], &[], &[1, 2, 3, 4, 5]),
@@ -188,10 +155,7 @@ fn one_zone_or_none_changes_nothing() {
     assert_eq!(settle(&["a"; 6], &[], &[1, 2, 3, 4, 5]), (vec![1, 2, 3, 4, 5], 0));
     assert_eq!(settle(&[""; 6], &[], &[2, 3, 4, 5, 6]), (vec![2, 3, 4, 5, 6], 0));
     // Some nodes have a zone: the others count as zones of their own.
-    assert_eq!(
-        settle(&["a", "a", "", "", ""], &[], &[1, 2, 3, 4, 5]),
-        (vec![1, 2, 3, 4, 5], 0)
-    );
+    assert_eq!(settle(&["a", "a", "", "", ""], &[], &[1, 2, 3, 4, 5]), (vec![1, 2, 3, 4, 5], 0));
 }
 
 #[test]
@@ -199,11 +163,7 @@ fn two_zones_and_uneven_ones_are_as_even_as_can_be() {
     let (voters, changes) = settle(&["a", "a", "a", "a", "a", "b", "b"], &[], &[1, 2, 3, 4, 5]);
     assert_eq!((voters, changes), (vec![1, 2, 3, 6, 7], 2));
     let (voters, changes) = settle(&["a", "a", "a", "a", "a", "b"], &[], &[1, 2, 3, 4, 5]);
-    assert_eq!(
-        (voters, changes),
-        (vec![1, 2, 3, 4, 6], 1),
-        "there is no more in zone b"
-    );
+    assert_eq!((voters, changes), (vec![1, 2, 3, 4, 6], 1), "there is no more in zone b");
 }
 
 #[test]

@@ -64,11 +64,7 @@ impl State<'_> {
             let leads = group.replicas.first() == Some(&from);
             (group.bytes.unwrap_or(0), leads, group.id)
         };
-        groups
-            .iter()
-            .filter(can_move)
-            .map(|group| (rank(group), group))
-            .collect()
+        groups.iter().filter(can_move).map(|group| (rank(group), group)).collect()
     }
 
     /// Picks the group that best balances two nodes, if it is worth moving. Its weight is about
@@ -94,20 +90,17 @@ impl State<'_> {
         groups: &'g [Placed],
     ) -> impl Iterator<Item = Placed> + 'g {
         let mut leads = self.leads.clone();
-        groups
-            .iter()
-            .filter(|group| group.is_settled)
-            .filter_map(move |group| {
-                let leader = *group.replicas.first()?;
-                let open = group.replicas.iter().filter(|node| self.is_open(**node));
-                let least = *open.min_by_key(|node| (leads[*node], **node))?;
-                if leads[&leader] < leads[&least] + 2 {
-                    return None;
-                }
-                *leads.entry(leader).or_default() -= 1;
-                *leads.entry(least).or_default() += 1;
-                let rest = without(&group.replicas, least);
-                Some(with(group, [&[least], rest.as_slice()].concat()))
-            })
+        groups.iter().filter(|group| group.is_settled).filter_map(move |group| {
+            let leader = *group.replicas.first()?;
+            let open = group.replicas.iter().filter(|node| self.is_open(**node));
+            let least = *open.min_by_key(|node| (leads[*node], **node))?;
+            if leads[&leader] < leads[&least] + 2 {
+                return None;
+            }
+            *leads.entry(leader).or_default() -= 1;
+            *leads.entry(least).or_default() += 1;
+            let rest = without(&group.replicas, least);
+            Some(with(group, [&[least], rest.as_slice()].concat()))
+        })
     }
 }

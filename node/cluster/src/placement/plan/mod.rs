@@ -131,10 +131,7 @@ pub(crate) fn is_stuck(nodes: &[Node], groups: &[Placed], node: u64) -> bool {
 
 /// Returns the group with a new placement.
 fn with(group: &Placed, replicas: Vec<u64>) -> Placed {
-    Placed {
-        replicas,
-        ..group.clone()
-    }
+    Placed { replicas, ..group.clone() }
 }
 
 fn without(replicas: &[u64], node: u64) -> Vec<u64> {

@@ -14,9 +14,7 @@ impl State<'_> {
         }
         if group.replicas.iter().any(|node| !self.is_open(*node)) {
             let leader = group.replicas.first().filter(|node| !self.is_open(**node));
-            return self
-                .moved_off(group)
-                .or_else(|| self.led_by_another(group, *leader?));
+            return self.moved_off(group).or_else(|| self.led_by_another(group, *leader?));
         }
         if group.replicas.len() < wanted
             && let Some(new) = self.best(group, &group.replicas)
@@ -53,9 +51,7 @@ impl State<'_> {
             crowded.filter(|node| self.neighbours(&without(&group.replicas, **node), **node) > 0);
         let from = *crowded.next()?;
         let rest = without(&group.replicas, from);
-        let new = self
-            .best(group, &rest)
-            .filter(|new| self.may_balance(group, from, *new))?;
+        let new = self.best(group, &rest).filter(|new| self.may_balance(group, from, *new))?;
         let is_better = self.neighbours(&rest, new) < self.neighbours(&rest, from);
         is_better.then(|| with(group, replaced(&group.replicas, from, new)))
     }
@@ -64,9 +60,7 @@ impl State<'_> {
     fn most_dispensable(&self, replicas: &[u64]) -> Option<u64> {
         let most = replicas.iter().max_by(|a, b| {
             let zone = |node: u64| self.neighbours(&without(replicas, node), node);
-            zone(**a)
-                .cmp(&zone(**b))
-                .then(self.weights[*a].total_cmp(&self.weights[*b]))
+            zone(**a).cmp(&zone(**b)).then(self.weights[*a].total_cmp(&self.weights[*b]))
         });
         most.copied()
     }

@@ -21,10 +21,7 @@ pub(crate) struct Bounds {
 impl Bounds {
     /// Allows a fixed number of groups, regardless of size.
     pub(crate) const fn count(groups: usize) -> Bounds {
-        Bounds {
-            few: groups,
-            bytes: 0,
-        }
+        Bounds { few: groups, bytes: 0 }
     }
 }
 
@@ -38,11 +35,7 @@ pub(super) struct Room {
 impl Room {
     /// Returns the budget left after the running moves.
     pub(super) fn beside(bounds: Bounds, groups: &[Placed]) -> Room {
-        let mut room = Room {
-            bounds,
-            groups: 0,
-            bytes: 0,
-        };
+        let mut room = Room { bounds, groups: 0, bytes: 0 };
         for group in groups.iter().filter(|group| group.is_moving()) {
             room.add(group);
         }

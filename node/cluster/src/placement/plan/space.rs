@@ -13,18 +13,13 @@ impl State<'_> {
     pub(super) fn relieve(&self, groups: &[Placed]) -> Option<Placed> {
         let moved = |group: &Placed, from: u64| {
             let rest = without(&group.replicas, from);
-            let to = self
-                .best(group, &rest)
-                .filter(|to| self.fits(group, *to, MARGIN))?;
+            let to = self.best(group, &rest).filter(|to| self.fits(group, *to, MARGIN))?;
             let keeps_zones = self.neighbours(&rest, to) <= self.neighbours(&rest, from);
             keeps_zones.then(|| with(group, replaced(&group.replicas, from, to)))
         };
         let large = groups.iter().filter(|group| group.is_settled && is_large(group));
         let moves = large.filter_map(|group| {
-            let mut full = group
-                .replicas
-                .iter()
-                .filter(|node| self.free_bytes(group, **node) == 0);
+            let mut full = group.replicas.iter().filter(|node| self.free_bytes(group, **node) == 0);
             full.find_map(|from| moved(group, *from))
         });
         moves.max_by_key(|changed| changed.bytes)
@@ -49,10 +44,7 @@ impl State<'_> {
     }
 
     fn free_bytes(&self, group: &Placed, node: u64) -> u64 {
-        let free = self
-            .nodes
-            .get(&node)
-            .map_or(0, |node| node.free.bytes_for(group.is_video));
+        let free = self.nodes.get(&node).map_or(0, |node| node.free.bytes_for(group.is_video));
         free.saturating_sub(self.incoming.get(&node).copied().unwrap_or(0))
     }
 }

@@ -53,13 +53,7 @@ impl<'a> State<'a> {
     pub(super) fn replace(&mut self, group: &Placed, changed: &Placed) {
         self.count(group, -1);
         self.count(changed, 1);
-        self.reserve(
-            group,
-            changed
-                .replicas
-                .iter()
-                .find(|node| !group.replicas.contains(node)),
-        );
+        self.reserve(group, changed.replicas.iter().find(|node| !group.replicas.contains(node)));
     }
 
     pub(super) fn is_open(&self, node: u64) -> bool {
@@ -88,9 +82,7 @@ impl<'a> State<'a> {
     pub(super) fn neighbours(&self, beside: &[u64], node: u64) -> usize {
         let zone = |id: &u64| self.nodes.get(id).map_or("", |node| node.zone.as_str());
         let own = zone(&node);
-        let same = beside
-            .iter()
-            .filter(|other| !own.is_empty() && zone(other) == own);
+        let same = beside.iter().filter(|other| !own.is_empty() && zone(other) == own);
         same.count()
     }
 }
@@ -111,9 +103,7 @@ fn bytes_weight(group: &Placed) -> f64 {
 /// The average weight of the bytes on an open node.
 fn mean_bytes(nodes: &[Node], groups: &[Placed]) -> f64 {
     let open = nodes.iter().filter(|node| node.is_open).count().max(1);
-    let all: f64 = groups
-        .iter()
-        .map(|group| bytes_weight(group) * group.replicas.len() as f64)
-        .sum();
+    let all: f64 =
+        groups.iter().map(|group| bytes_weight(group) * group.replicas.len() as f64).sum();
     all / open as f64
 }

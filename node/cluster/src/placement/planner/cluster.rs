@@ -57,11 +57,7 @@ impl Cluster {
         // The catalog rejects a move that was planned for an older version of a group.
         each_group(catalog, add).await;
         survey.keep_only(groups.iter().map(|group| group.id));
-        Cluster {
-            nodes,
-            groups,
-            stuck,
-        }
+        Cluster { nodes, groups, stuck }
     }
 
     /// Plans for a replication factor of `replicas`. It is slow with many groups.
@@ -89,11 +85,7 @@ fn wanted(replicas: u32, nodes: &[Node], groups: &[Placed]) -> usize {
     let wanted = usize::try_from(replicas).unwrap_or(usize::MAX);
     let open = nodes.iter().filter(|node| node.is_open).count();
     let has = groups.iter().map(|group| group.replicas.len()).max().unwrap_or(0);
-    if open < has {
-        has.min(wanted)
-    } else {
-        wanted.min(open)
-    }
+    if open < has { has.min(wanted) } else { wanted.min(open) }
 }
 
 /// The nodes as the plan sees them.

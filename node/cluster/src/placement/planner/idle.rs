@@ -65,11 +65,7 @@ mod tests {
             is_there,
             free: raft::group::FreeSpace::UNKNOWN,
         };
-        Inputs {
-            nodes: vec![node],
-            version,
-            resized,
-        }
+        Inputs { nodes: vec![node], version, resized }
     }
 
     #[tokio::test(start_paused = true)]

@@ -58,10 +58,7 @@ impl Policy {
             0 => MOVES_BYTES,
             rate => rate.saturating_mul(MOVES_SPAN.as_secs()),
         };
-        Bounds {
-            few: MOVES_FEW,
-            bytes,
-        }
+        Bounds { few: MOVES_FEW, bytes }
     }
 }
 
@@ -107,9 +104,7 @@ pub(crate) async fn run(planner: Planner, stop: CancellationToken) -> anyhow::Re
         let watch = watch.get_or_insert_with(|| planner.watch());
         let inputs = planner.look_at_nodes(watch).await;
         if watch.rest.as_ref().is_none_or(|rest| !rest.lasts(&inputs)) {
-            stop.run_until_cancelled(planner.look_at_groups(watch, inputs))
-                .await
-                .transpose()?;
+            stop.run_until_cancelled(planner.look_at_groups(watch, inputs)).await.transpose()?;
         }
     }
     Ok(())
@@ -125,9 +120,7 @@ impl Planner {
     }
 
     async fn look_at_nodes(&self, watch: &mut Watch) -> Inputs {
-        let Watch {
-            liveness, survey, ..
-        } = watch;
+        let Watch { liveness, survey, .. } = watch;
         let version = self.catalog.read(|c| c.version());
         liveness.look(&self.catalog);
         let me = self.catalog.group().me();
@@ -138,11 +131,7 @@ impl Planner {
         );
         survey.take_answers().await;
         survey.ask(nodes.iter().map(|node| NodeId(node.id)));
-        Inputs {
-            nodes,
-            version,
-            resized: survey.resized(),
-        }
+        Inputs { nodes, version, resized: survey.resized() }
     }
 
     async fn look_at_groups(&self, watch: &mut Watch, inputs: Inputs) -> std::io::Result<()> {

@@ -46,10 +46,7 @@ impl PlannerStatus {
         }
         let going = before.keys().filter(|group| !stuck.contains_key(group));
         for group in going.take(NAMED_MAX) {
-            tracing::info!(
-                group,
-                "a group's move is no longer stuck, or the group was deleted"
-            );
+            tracing::info!(group, "a group's move is no longer stuck, or the group was deleted");
         }
         *self.0.lock() = Found { planned, stuck };
     }

@@ -128,9 +128,7 @@ impl Survey {
     /// Starts a new round, if one is due.
     pub(crate) fn ask(&mut self, nodes: impl Iterator<Item = NodeId>) {
         let now = Instant::now();
-        let is_time = self
-            .asked
-            .is_none_or(|asked| now.duration_since(asked) >= INTERVAL);
+        let is_time = self.asked.is_none_or(|asked| now.duration_since(asked) >= INTERVAL);
         if !is_time || !self.asking.is_empty() {
             return;
         }
@@ -227,9 +225,7 @@ pub(crate) async fn parked_on(
     let only_led = false;
     let reports = all(|after| page(peers, node, pb::Sizes { after, only_led })).await?;
     let parked = reports.into_iter().filter(|report| report.is_parked);
-    Ok(parked
-        .map(|report| (GroupId(report.group), report.last))
-        .collect())
+    Ok(parked.map(|report| (GroupId(report.group), report.last)).collect())
 }
 
 /// Fetches all pages of reports. `ask` gets the last group of the previous page.
@@ -304,21 +300,17 @@ pub(crate) fn tell(groups: &Groups, stalls: &Stalls, asked: &pb::Sizes) -> pb::S
             LocalReport::Parked(messages) => {
                 reply.parked.push(id.0);
                 reply.parked_bytes.push(messages.bytes);
-                reply
-                    .parked_last
-                    .push(groups.last_parked(id).map_or(0, |last| last.index));
+                reply.parked_last.push(groups.last_parked(id).map_or(0, |last| last.index));
                 continue;
             }
         };
         reply.groups.push(group.id().0);
         reply.bytes.push(group.replica().read(Machine::message_bytes));
-        reply
-            .moving
-            .extend(stalls.of(group.id(), now).map(|stall| pb::Moving {
-                group: group.id().0,
-                still_ms: u64::try_from(stall.still.as_millis()).unwrap_or(u64::MAX),
-                reason: stall.reason,
-            }));
+        reply.moving.extend(stalls.of(group.id(), now).map(|stall| pb::Moving {
+            group: group.id().0,
+            still_ms: u64::try_from(stall.still.as_millis()).unwrap_or(u64::MAX),
+            reason: stall.reason,
+        }));
     }
     reply.more = asked_for.next().is_some();
     reply

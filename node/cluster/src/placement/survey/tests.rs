@@ -16,13 +16,7 @@ fn reply(groups: &[u64], more: bool) -> pb::SizesReply {
 }
 
 fn report(group: u64, bytes: u64) -> Report {
-    Report {
-        group,
-        bytes,
-        moving: None,
-        is_parked: false,
-        last: 0,
-    }
+    Report { group, bytes, moving: None, is_parked: false, last: 0 }
 }
 
 #[tokio::test]
@@ -65,17 +59,10 @@ async fn pages_name_each_led_and_each_parked_group_once() {
 fn each_group_gets_what_was_told_of_its_own_move() {
     let reason = "node 4 is not up to date yet".to_owned();
     let mut reply = reply(&[3, 5], false);
-    reply.moving = vec![pb::Moving {
-        group: 5,
-        still_ms: 2_000,
-        reason: reason.clone(),
-    }];
+    reply.moving = vec![pb::Moving { group: 5, still_ms: 2_000, reason: reason.clone() }];
     let still = Duration::from_secs(2);
     let moving = Some(Stall { still, reason });
-    let five = Report {
-        moving,
-        ..report(5, 500)
-    };
+    let five = Report { moving, ..report(5, 500) };
     assert_eq!(in_words(reply).collect::<Vec<_>>(), [report(3, 300), five]);
 }
 

@@ -24,11 +24,7 @@ pub(super) struct Candidates {
 
 impl Candidates {
     pub(super) fn new(groups: &Groups) -> Candidates {
-        Candidates {
-            updates: groups.updates(),
-            known: BTreeSet::new(),
-            due: BTreeSet::new(),
-        }
+        Candidates { updates: groups.updates(), known: BTreeSet::new(), due: BTreeSet::new() }
     }
 
     /// Returns the led groups that have been idle for `after`. Groups that stay idle are returned
@@ -47,8 +43,7 @@ impl Candidates {
         looked_at.retain(|group| {
             let rest = after.saturating_sub(group.unused_for());
             self.known.insert(group.id());
-            self.due
-                .insert((frame::after(now, rest.min(WAIT_MAX)), group.id()));
+            self.due.insert((frame::after(now, rest.min(WAIT_MAX)), group.id()));
             rest.is_zero()
         });
         looked_at

@@ -67,9 +67,7 @@ impl Parking {
         } else if let Some(link) = self.peers.control(peer) {
             tracing::debug!(group = %id, %peer, "waking a peer's replica that is ahead");
             // The next comparison retries if the call is lost.
-            let _ = link
-                .call(id, Body::ReadIndex(pb::ReadIndex {}), WAKE_TIMEOUT)
-                .await;
+            let _ = link.call(id, Body::ReadIndex(pb::ReadIndex {}), WAKE_TIMEOUT).await;
         }
     }
 

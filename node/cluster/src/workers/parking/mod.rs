@@ -88,9 +88,7 @@ impl Parking {
         let now = self.env.clock.now();
         let is_there = |node| self.peers.is_connected(node);
         let is_mine = |since: Millis, id| {
-            let rank = self
-                .catalog
-                .read(|c| rank(c.group(id)?, self.peers.me(), is_there));
+            let rank = self.catalog.read(|c| rank(c.group(id)?, self.peers.me(), is_there));
             rank.is_some_and(|rank| since.0 + rank as u64 * TURN_MS <= now.0)
         };
         let overdue = self.groups.overdue(now).into_iter();

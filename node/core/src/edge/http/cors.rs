@@ -52,10 +52,7 @@ pub(crate) fn share(response: &mut Response<Body>, head: &Parts, origins: &Origi
         Origins::These(these) => {
             // Caches must not give one origin's answer to another.
             headers.insert(VARY, HeaderValue::from_static("Origin"));
-            if !these
-                .iter()
-                .any(|allowed| allowed.as_bytes() == origin.as_bytes())
-            {
+            if !these.iter().any(|allowed| allowed.as_bytes() == origin.as_bytes()) {
                 return;
             }
             origin.clone()
@@ -73,9 +70,8 @@ mod tests {
 
     fn head(method: &str, headers: &[(&str, &str)]) -> Parts {
         let request = Request::builder().method(method).uri("/000000000000/orders");
-        let request = headers
-            .iter()
-            .fold(request, |request, (name, value)| request.header(*name, *value));
+        let request =
+            headers.iter().fold(request, |request, (name, value)| request.header(*name, *value));
         request.body(()).unwrap().into_parts().0
     }
 

@@ -135,9 +135,7 @@ impl Frontend {
             answered.waited,
         );
         if failure.is_some() {
-            response
-                .extensions_mut()
-                .insert(relay::FailedOperation(answered.operation));
+            response.extensions_mut().insert(relay::FailedOperation(answered.operation));
         }
         cors::share(&mut response, &head, &self.origins);
         response
@@ -231,11 +229,7 @@ impl Frontend {
             Err(rejected) => return Answered::unknown(rejected.respond(request_id)),
         };
         let operation = call.operation.0.name;
-        let at_once = |response| Answered {
-            operation,
-            response,
-            waited: Duration::ZERO,
-        };
+        let at_once = |response| Answered { operation, response, waited: Duration::ZERO };
         if !(self.may_serve)() {
             return at_once(call.fail(&error::service_unavailable(), request_id));
         }
@@ -249,8 +243,7 @@ impl Frontend {
             return at_once(call.fail(&call.framing.throttled(), request_id));
         };
         let authenticated =
-            self.services
-                .authenticate(service, &mut call, head, Proof::Body(&body), request_id);
+            self.services.authenticate(service, &mut call, head, Proof::Body(&body), request_id);
         let (requester, checks) = match authenticated.await {
             Ok(authenticated) => authenticated,
             Err(error) => return at_once(call.fail(&error, request_id)),
@@ -271,11 +264,7 @@ impl Frontend {
             body: share,
         };
         let response = self.dispatch(&mut request).await;
-        Answered {
-            operation,
-            response,
-            waited: request.waited.total(),
-        }
+        Answered { operation, response, waited: request.waited.total() }
     }
 
     /// Decompresses the body, and finds the call and its idempotency key.
@@ -313,9 +302,7 @@ impl Frontend {
         request.finish(&response);
         reply::hold(response, &self.bodies).unwrap_or_else(|| {
             self.metrics.rejected();
-            request
-                .call
-                .fail(&request.call.framing.throttled(), request.request_id)
+            request.call.fail(&request.call.framing.throttled(), request.request_id)
         })
     }
 
@@ -354,10 +341,6 @@ struct Answered {
 impl Answered {
     /// The response to a request that names no operation.
     fn unknown(response: Response<Body>) -> Answered {
-        Answered {
-            operation: UNKNOWN,
-            response,
-            waited: Duration::ZERO,
-        }
+        Answered { operation: UNKNOWN, response, waited: Duration::ZERO }
     }
 }

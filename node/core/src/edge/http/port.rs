@@ -30,10 +30,7 @@ impl Port {
 
     /// Accepts the next connection, which may not have sent anything yet.
     pub(super) async fn accept(&self) -> Opening {
-        Opening {
-            accepted: self.acceptor.accept().await,
-            tls: self.tls.clone(),
-        }
+        Opening { accepted: self.acceptor.accept().await, tls: self.tls.clone() }
     }
 }
 

@@ -16,9 +16,7 @@ use crate::service::BodyReader;
 pub(super) async fn spawn(reader: BodyReader, body: Lent, stop: Stop, metrics: Arc<Requests>) {
     let lent = body.clone();
     let pieces = stream::poll_fn(move |context| lent.poll_data(context));
-    let mut pieces = pieces
-        .map(|piece| piece.map_err(|()| error::request_timeout()))
-        .peekable();
+    let mut pieces = pieces.map(|piece| piece.map_err(|()| error::request_timeout())).peekable();
     // hyper sends `100 Continue` only if it sees the body polled before it gets the response.
     Pin::new(&mut pieces).peek().now_or_never();
     tokio::task::yield_now().await;

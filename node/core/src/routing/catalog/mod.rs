@@ -202,10 +202,7 @@ impl CatalogView {
             return self.group.read_index_by_lease().await.ok();
         }
         let link = self.peers.control(leadership.leader?)?;
-        match link
-            .call(GroupId::CATALOG, Body::ReadIndex(pb::ReadIndex {}), ASK_TIMEOUT)
-            .await
-        {
+        match link.call(GroupId::CATALOG, Body::ReadIndex(pb::ReadIndex {}), ASK_TIMEOUT).await {
             Ok(Body::ReadIndexReply(reply)) => reply.index,
             _ => None,
         }

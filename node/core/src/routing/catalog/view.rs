@@ -78,10 +78,7 @@ impl<R: Resource> View<R> {
         if key.resource_type != i32::from(R::TYPE) {
             return None;
         }
-        let owner = Arc::new(Incarnation {
-            key: key.clone(),
-            created_ms: record.created_ms,
-        });
+        let owner = Arc::new(Incarnation { key: key.clone(), created_ms: record.created_ms });
         let partitions = record.partitions.iter().map(|group| Partition {
             owner: owner.clone(),
             group: GroupId(*group),
@@ -161,18 +158,14 @@ impl<R> View<R> {
 
     /// The partition with this group, if any. Later partitions have higher group ids.
     pub fn of_group(&self, group: GroupId) -> Option<&Partition> {
-        self.partitions
-            .get(self.record.partitions.binary_search(&group.0).ok()?)
+        self.partitions.get(self.record.partitions.binary_search(&group.0).ok()?)
     }
 }
 
 /// The versions of the placements of a resource's partitions. A group that does not exist has no
 /// version.
 fn places(catalog: &Catalog, record: &ResourceRecord) -> Vec<(u64, u64)> {
-    let groups = record
-        .partitions
-        .iter()
-        .map(|group| catalog.group(GroupId(*group)));
+    let groups = record.partitions.iter().map(|group| catalog.group(GroupId(*group)));
     groups
         .map(|group| group.map_or((u64::MAX, u64::MAX), |group| (group.version, group.settled)))
         .collect()
@@ -181,13 +174,7 @@ fn places(catalog: &Catalog, record: &ResourceRecord) -> Vec<(u64, u64)> {
 /// The nodes that may hold a replica of a group, the likely leader first.
 pub fn replicas(group: &GroupRecord) -> Vec<NodeId> {
     let leaving = group.members.iter().filter(|node| !group.replicas.contains(node));
-    group
-        .replicas
-        .iter()
-        .chain(leaving)
-        .copied()
-        .map(NodeId)
-        .collect()
+    group.replicas.iter().chain(leaving).copied().map(NodeId).collect()
 }
 
 /// A node's rank among a group's live members, from 0. The first one does the single-node work for
@@ -200,8 +187,5 @@ pub fn rank(
     let nodes = record.replicas.iter().copied().map(NodeId);
     let there: Vec<NodeId> = nodes.filter(|node| is_there(*node)).collect();
     let has_majority = there.len() > record.replicas.len() / 2;
-    there
-        .iter()
-        .position(|member| *member == node)
-        .filter(|_| has_majority)
+    there.iter().position(|member| *member == node).filter(|_| has_majority)
 }

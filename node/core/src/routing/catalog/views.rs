@@ -48,10 +48,7 @@ mod tests {
     use super::*;
 
     fn key(n: usize) -> ResourceKey {
-        ResourceKey {
-            name: format!("queue-{n}"),
-            ..Default::default()
-        }
+        ResourceKey { name: format!("queue-{n}"), ..Default::default() }
     }
 
     #[test]

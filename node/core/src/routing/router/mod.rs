@@ -187,8 +187,7 @@ impl Router {
                     }
                     hint = leader.filter(|l| Some(*l) != target);
                     if hint.is_none() {
-                        self.wait_for_any(&command, attempt, attempted, &mut place)
-                            .await?;
+                        self.wait_for_any(&command, attempt, attempted, &mut place).await?;
                     }
                     if Instant::now() >= deadline {
                         return Err(RouteError::Unavailable(command.group));
@@ -233,10 +232,7 @@ impl Router {
     /// Whether this node knows that the group was deleted. It may not have learned of a deletion
     /// yet.
     fn was_deleted(&self, group: GroupId) -> bool {
-        self.local
-            .catalog
-            .get()
-            .is_some_and(|c| c.read(|c| c.was_deleted(group)))
+        self.local.catalog.get().is_some_and(|c| c.read(|c| c.was_deleted(group)))
     }
 
     /// Waits before a retry, until the leader changes or `pause` has passed.
@@ -317,11 +313,7 @@ impl Router {
     }
 
     fn remote_reply(&self, node: NodeId, group: GroupId, body: Body) -> Attempt {
-        let Body::CommandReply(pb::CommandReply {
-            reply: Some(reply),
-            waited_us,
-        }) = body
-        else {
+        let Body::CommandReply(pb::CommandReply { reply: Some(reply), waited_us }) = body else {
             return Attempt::Again(None);
         };
         let waited = Duration::from_micros(waited_us);
@@ -414,10 +406,7 @@ impl Router {
 
     async fn counts_from(&self, node: NodeId, group: GroupId) -> Option<pb::CountsReply> {
         let link = self.peers.control(node)?;
-        match link
-            .call(group, Body::Counts(pb::Counts {}), ATTEMPT_TIMEOUT)
-            .await
-        {
+        match link.call(group, Body::Counts(pb::Counts {}), ATTEMPT_TIMEOUT).await {
             Ok(Body::CountsReply(counts)) => Some(counts),
             _ => None,
         }

@@ -7,17 +7,14 @@ fn addresses(trusts_forwarded: bool) -> Addresses {
         public: None,
         trusts_forwarded,
         scheme: Scheme::Http,
-        own: Host {
-            name: "node-1".to_owned(),
-            port: Some(4566),
-        },
+        own: Host { name: "node-1".to_owned(), port: Some(4566) },
     }
 }
 
 fn head(uri: &str, headers: &[(&str, &str)]) -> Parts {
-    let request = headers.iter().fold(Request::post(uri), |request, (name, value)| {
-        request.header(*name, *value)
-    });
+    let request = headers
+        .iter()
+        .fold(Request::post(uri), |request, (name, value)| request.header(*name, *value));
     request.body(()).unwrap().into_parts().0
 }
 
@@ -82,16 +79,10 @@ fn a_trusted_proxy_says_what_they_used() {
             "https://queues.example.com:8443",
         ),
         (
-            &[
-                ("x-forwarded-host", "outside:8443, inside"),
-                ("x-forwarded-port", "80"),
-            ],
+            &[("x-forwarded-host", "outside:8443, inside"), ("x-forwarded-port", "80")],
             "http://outside:8443",
         ),
-        (
-            &[("x-forwarded-prefix", "/queues/")],
-            "http://queues.example.com/queues",
-        ),
+        (&[("x-forwarded-prefix", "/queues/")], "http://queues.example.com/queues"),
         (
             &[(
                 "forwarded",
@@ -106,10 +97,8 @@ fn a_trusted_proxy_says_what_they_used() {
 
 #[test]
 fn the_public_url_comes_before_all() {
-    let public = Addresses {
-        public: Endpoint::parse("https://queues.example.com/aws"),
-        ..addresses(true)
-    };
+    let public =
+        Addresses { public: Endpoint::parse("https://queues.example.com/aws"), ..addresses(true) };
     let headers = [("host", "inside"), ("x-forwarded-host", "outside")];
     check(&public, "/aws/", &headers, "https://queues.example.com/aws");
 }
@@ -120,14 +109,7 @@ fn what_is_malformed_is_rejected() {
         let error = addresses(trusts).endpoint(&head("/", headers)).unwrap_err();
         assert!(error.is(&error::MALFORMED_HTTP_REQUEST), "{error}");
     };
-    for host in [
-        "a b",
-        "\"><script>",
-        "user@queues",
-        "queues:port",
-        "queues/path",
-        "",
-    ] {
+    for host in ["a b", "\"><script>", "user@queues", "queues:port", "queues/path", ""] {
         rejected(false, &[("host", host)]);
     }
     rejected(false, &[("host", "one"), ("host", "another")]);

@@ -80,11 +80,7 @@ impl Worker for Expiry {
         };
         if let Some(expire) = expire {
             let expired = tokio::time::timeout(INTERVAL, group.propose(expire)).await;
-            return Some(if matches!(expired, Ok(Ok(_))) {
-                BUSY_INTERVAL
-            } else {
-                INTERVAL
-            });
+            return Some(if matches!(expired, Ok(Ok(_))) { BUSY_INTERVAL } else { INTERVAL });
         }
         let has_brought = tick(&group).await;
         Some(if has_brought { BUSY_INTERVAL } else { INTERVAL })

@@ -125,10 +125,7 @@ async fn a_sleeping_queue_is_not_looked_at_until_time_brings_it_something() {
 
     let looks = Arc::<Mutex<BTreeMap<GroupId, usize>>>::default();
     let (all, frame) = (expiry.groups.clone(), Frame::default());
-    let counted = Counted {
-        expiry,
-        looks: looks.clone(),
-    };
+    let counted = Counted { expiry, looks: looks.clone() };
     let worker = tokio::spawn(frame.clone().run(counted));
     while looks.lock().len() < groups.len() {
         tokio::task::yield_now().await;

@@ -27,11 +27,7 @@ pub struct Held {
 impl Budget {
     /// A budget of `total` bytes.
     pub fn new(total: usize) -> Budget {
-        Budget {
-            free: Arc::new(Semaphore::new(total)),
-            total,
-            in_use: Arc::default(),
-        }
+        Budget { free: Arc::new(Semaphore::new(total)), total, in_use: Arc::default() }
     }
 
     /// Waits until `bytes` are free. A request for more than the whole budget gets all of it.
@@ -57,10 +53,7 @@ impl Held {
         let used = bytes.min(self.permit.num_permits());
         self.in_use.fetch_add(used, Ordering::Relaxed);
         Held {
-            permit: self
-                .permit
-                .split(used)
-                .expect("the part is no larger than the whole"),
+            permit: self.permit.split(used).expect("the part is no larger than the whole"),
             in_use: self.in_use.clone(),
             used,
         }

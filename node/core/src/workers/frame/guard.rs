@@ -81,22 +81,14 @@ impl Guard {
         let reason = panic.downcast_ref::<String>().map(String::as_str);
         let reason = reason.or_else(|| panic.downcast_ref::<&str>().copied());
         // The reason is only logged: a panic's message may quote a client's data.
-        self.journal
-            .record(Kind::Worker, |event| match group.zip(pause_seconds) {
-                Some((group, seconds)) => event
-                    .of("paused", group)
-                    .with("worker", self.worker)
-                    .with("seconds", seconds),
-                None => event.of("panicked", "").with("worker", self.worker),
-            });
+        self.journal.record(Kind::Worker, |event| match group.zip(pause_seconds) {
+            Some((group, seconds)) => {
+                event.of("paused", group).with("worker", self.worker).with("seconds", seconds)
+            }
+            None => event.of("panicked", "").with("worker", self.worker),
+        });
         let (worker, group) = (self.worker, group.map(|group| group.0));
-        tracing::error!(
-            worker,
-            group,
-            pause_seconds,
-            reason,
-            "a worker panicked and is paused"
-        );
+        tracing::error!(worker, group, pause_seconds, reason, "a worker panicked and is paused");
         // A node's runtime ignores a detached task that panics. The simulation's runtime shuts
         // down, so the run still fails.
         tokio::spawn(async move { resume_unwind(panic) });
@@ -125,9 +117,7 @@ mod tests {
     #[should_panic(expected = "a spawned task panicked")]
     fn the_runtime_of_the_simulation_notices_a_contained_panic() {
         let mut builder = Builder::new_current_thread();
-        builder
-            .enable_time()
-            .unhandled_panic(UnhandledPanic::ShutdownRuntime);
+        builder.enable_time().unhandled_panic(UnhandledPanic::ShutdownRuntime);
         builder.build().unwrap().block_on(async {
             let guard = Guard::new("test", &Panics::default());
             guard.catch_now(GroupId(1), || panic!("on purpose"));

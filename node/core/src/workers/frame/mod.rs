@@ -117,11 +117,7 @@ impl Turn {
     }
 
     fn new(group: GroupId, shared: Arc<Shared>) -> Turn {
-        Turn {
-            group,
-            began: Instant::now(),
-            shared,
-        }
+        Turn { group, began: Instant::now(), shared }
     }
 
     /// A turn outside of a running worker.

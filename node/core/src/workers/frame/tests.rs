@@ -50,10 +50,7 @@ async fn busy_groups_take_turns_and_a_panic_pauses_only_its_group() {
         open(&groups, id).await;
     }
     let (frame, (turns, mut taken)) = (Frame::default(), unbounded_channel());
-    let worker = Endless {
-        groups: groups.clone(),
-        turns,
-    };
+    let worker = Endless { groups: groups.clone(), turns };
     let running = tokio::spawn(frame.clone().run(worker));
     // The second round shows that the group that panicked gets another turn, too.
     for _ in 0..2 {

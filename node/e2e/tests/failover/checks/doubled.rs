@@ -10,9 +10,7 @@ use super::History;
 pub(super) fn check(history: &History) -> Vec<String> {
     let mut ids: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for delivery in &history.deliveries {
-        ids.entry(&delivery.body)
-            .or_default()
-            .insert(&delivery.message_id);
+        ids.entry(&delivery.body).or_default().insert(&delivery.message_id);
     }
     for send in &history.sends {
         // A message that was never received is for another rule.
@@ -22,9 +20,7 @@ pub(super) fn check(history: &History) -> Vec<String> {
         }
     }
     let doubled = ids.iter().filter(|(_, ids)| ids.len() > 1);
-    doubled
-        .map(|(body, ids)| format!("doubled: {body:?} has the message ids {ids:?}"))
-        .collect()
+    doubled.map(|(body, ids)| format!("doubled: {body:?} has the message ids {ids:?}")).collect()
 }
 
 #[cfg(test)]
@@ -37,10 +33,7 @@ mod tests {
         let mut history = story::sent(&[("a", "g", "id-a", 1)]);
         story::delivered(&mut history, 1, 0..1, &["a"]);
         story::delivered(&mut history, 2, 2..3, &["a"]);
-        assert!(
-            check(&history).is_empty(),
-            "the same message twice is no doubled send"
-        );
+        assert!(check(&history).is_empty(), "the same message twice is no doubled send");
         history.deliveries[1].message_id = "id-again".to_owned();
         assert!(check(&history)[0].contains("id-again"));
     }

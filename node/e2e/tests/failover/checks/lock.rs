@@ -22,9 +22,8 @@ pub(super) fn check(history: &History) -> Vec<String> {
     };
 
     let acknowledged = history.sends.iter().filter_map(|send| send.acknowledged.as_ref());
-    let places: BTreeMap<&str, u128> = acknowledged
-        .filter_map(|sent| Some((sent.message_id.as_str(), sent.sequence?)))
-        .collect();
+    let places: BTreeMap<&str, u128> =
+        acknowledged.filter_map(|sent| Some((sent.message_id.as_str(), sent.sequence?))).collect();
     let is_before = |one: &Delivery, other: &Delivery| {
         let place = |delivery: &Delivery| places.get(delivery.message_id.as_str());
         matches!((place(one), place(other)), (Some(one), Some(other)) if one < other)
@@ -40,9 +39,7 @@ pub(super) fn check(history: &History) -> Vec<String> {
         let others = holding.iter().filter(|holder| holder.call != delivery.call);
         let mut before = others.filter(|holder| is_before(holder, delivery));
         if let Some(holder) = before.find(|holder| surely_locked(holder, delivery.ended)) {
-            found.push(format!(
-                "lock of {group} held by {holder:?} while receiving {delivery:?}"
-            ));
+            found.push(format!("lock of {group} held by {holder:?} while receiving {delivery:?}"));
         }
         holding
             .retain(|holder| holder.call == delivery.call || surely_locked(holder, delivery.began));
@@ -87,11 +84,8 @@ mod tests {
 
     #[test]
     fn a_partly_deleted_reply_still_locks() {
-        let mut history = story::sent(&[
-            ("a", "g", "id-a", 1),
-            ("b", "g", "id-b", 2),
-            ("c", "g", "id-c", 3),
-        ]);
+        let mut history =
+            story::sent(&[("a", "g", "id-a", 1), ("b", "g", "id-b", 2), ("c", "g", "id-c", 3)]);
         story::delivered(&mut history, 1, 10..20, &["a", "b"]);
         story::deleted(&mut history, "a", 21..22);
         story::delivered(&mut history, 2, 30..40, &["c"]);

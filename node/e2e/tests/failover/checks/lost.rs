@@ -14,9 +14,8 @@ pub(super) fn check(history: &History) -> Vec<String> {
     let lost = acknowledged
         .filter(|send| !received.contains(send.body.as_str()))
         .map(|send| format!("lost: {send:?} was acknowledged and never received"));
-    let invented = received
-        .difference(&sent)
-        .map(|body| format!("invented: {body:?} was never sent"));
+    let invented =
+        received.difference(&sent).map(|body| format!("invented: {body:?} was never sent"));
     lost.chain(invented).collect()
 }
 
@@ -31,10 +30,7 @@ mod tests {
         story::delivered(&mut history, 1, 0..1, &["a"]);
         let found = check(&history);
         assert_eq!(found.len(), 1);
-        assert!(
-            found[0].starts_with("lost") && found[0].contains("id-b"),
-            "{found:?}"
-        );
+        assert!(found[0].starts_with("lost") && found[0].contains("id-b"), "{found:?}");
     }
 
     #[test]

@@ -31,11 +31,8 @@ pub(crate) fn violations(history: &History) -> Vec<String> {
 
 #[test]
 fn a_good_history_breaks_no_rule() {
-    let mut history = story::sent(&[
-        ("a", "g", "id-a", 1),
-        ("b", "g", "id-b", 2),
-        ("c", "h", "id-c", 3),
-    ]);
+    let mut history =
+        story::sent(&[("a", "g", "id-a", 1), ("b", "g", "id-b", 2), ("c", "h", "id-c", 3)]);
     history.sends.push(story::unknown("d", "g"));
     story::delivered(&mut history, 1, 10..20, &["a", "c"]);
     story::deleted(&mut history, "a", 20..30);
@@ -48,11 +45,8 @@ fn a_good_history_breaks_no_rule() {
 
 #[test]
 fn every_rule_takes_part() {
-    let mut history = story::sent(&[
-        ("a", "g", "id-a", 2),
-        ("b", "g", "id-b", 1),
-        ("c", "g", "id-c", 3),
-    ]);
+    let mut history =
+        story::sent(&[("a", "g", "id-a", 2), ("b", "g", "id-b", 1), ("c", "g", "id-c", 3)]);
     story::delivered(&mut history, 1, 10..20, &["b"]);
     story::deleted(&mut history, "b", 50..60);
     story::delivered(&mut history, 2, 30..40, &["a"]);
@@ -61,15 +55,9 @@ fn every_rule_takes_part() {
     history.sends.push(story::known("x", "g", "id-x", 9));
     history.deliveries[1].message_id = "id-z".to_owned();
     let all = violations(&history).join("\n");
-    for rule in [
-        "lost",
-        "doubled",
-        "after its delete",
-        "before its timeout",
-        "order",
-        "lock",
-        "sequence",
-    ] {
+    for rule in
+        ["lost", "doubled", "after its delete", "before its timeout", "order", "lock", "sequence"]
+    {
         assert!(all.contains(rule), "no rule says {rule:?} in\n{all}");
     }
 }

@@ -45,11 +45,8 @@ mod tests {
 
     #[test]
     fn a_group_was_received_out_of_order() {
-        let mut history = story::sent(&[
-            ("a", "g", "id-a", 1),
-            ("b", "g", "id-b", 2),
-            ("c", "g", "id-c", 3),
-        ]);
+        let mut history =
+            story::sent(&[("a", "g", "id-a", 1), ("b", "g", "id-b", 2), ("c", "g", "id-c", 3)]);
         story::delivered(&mut history, 1, 0..1, &["a", "c"]);
         story::delivered(&mut history, 2, 2..3, &["b"]);
         assert_eq!(check(&history).len(), 1);

@@ -22,9 +22,7 @@ pub(super) fn check(history: &History) -> Vec<String> {
         }
         let before = highest.entry(group).or_insert(0);
         if sequence < *before {
-            found.push(format!(
-                "sequence number below {before} of an earlier message: {send:?}"
-            ));
+            found.push(format!("sequence number below {before} of an earlier message: {send:?}"));
         }
         *before = sequence.max(*before);
     }
@@ -38,11 +36,8 @@ mod tests {
 
     #[test]
     fn a_number_fell() {
-        let history = story::sent(&[
-            ("a", "g", "id-a", 5),
-            ("b", "h", "id-b", 1),
-            ("c", "g", "id-c", 4),
-        ]);
+        let history =
+            story::sent(&[("a", "g", "id-a", 5), ("b", "h", "id-b", 1), ("c", "g", "id-c", 4)]);
         assert_eq!(check(&history).len(), 1);
     }
 

@@ -22,23 +22,13 @@ pub(super) fn sent(messages: &[(&str, &str, &str, u128)]) -> History {
 
 /// An acknowledged send.
 pub(super) fn known(body: &str, group: &str, message_id: &str, sequence: u128) -> Send {
-    let acknowledged = Acknowledged {
-        message_id: message_id.to_owned(),
-        sequence: Some(sequence),
-    };
-    Send {
-        acknowledged: Some(acknowledged),
-        ..unknown(body, group)
-    }
+    let acknowledged = Acknowledged { message_id: message_id.to_owned(), sequence: Some(sequence) };
+    Send { acknowledged: Some(acknowledged), ..unknown(body, group) }
 }
 
 /// A send that failed after all retries.
 pub(super) fn unknown(body: &str, group: &str) -> Send {
-    Send {
-        body: body.to_owned(),
-        group: Some(group.to_owned()),
-        acknowledged: None,
-    }
+    Send { body: body.to_owned(), group: Some(group.to_owned()), acknowledged: None }
 }
 
 /// One call received these bodies, in the groups they were sent to.

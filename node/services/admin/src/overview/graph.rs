@@ -26,24 +26,14 @@ pub(super) struct Graph {
 
 impl Graph {
     pub(super) fn add(&mut self, kind: Kind, arn: &str, name: &str) -> &mut Resource {
-        let all = if kind == Kind::Endpoint {
-            &mut self.unlisted
-        } else {
-            &mut self.listed
-        };
-        all.entry(arn.to_owned())
-            .or_insert_with(|| resource(kind, arn, name))
+        let all = if kind == Kind::Endpoint { &mut self.unlisted } else { &mut self.listed };
+        all.entry(arn.to_owned()).or_insert_with(|| resource(kind, arn, name))
     }
 
     /// Adds a link between two ARNs, as the settings of their resources spell them.
     pub(super) fn link(&mut self, from: &str, kind: LinkKind, to: &str) -> &mut Link {
         let at = self.links.len();
-        self.links.push(Link {
-            from: from.to_owned(),
-            to: to.to_owned(),
-            kind,
-            ..Link::default()
-        });
+        self.links.push(Link { from: from.to_owned(), to: to.to_owned(), kind, ..Link::default() });
         &mut self.links[at]
     }
 
@@ -116,10 +106,5 @@ fn identify(backend: &Backend, scope: &Scope, text: &str) -> Resource {
 }
 
 fn resource(kind: Kind, arn: &str, name: &str) -> Resource {
-    Resource {
-        arn: arn.to_owned(),
-        kind,
-        name: name.to_owned(),
-        ..Resource::default()
-    }
+    Resource { arn: arn.to_owned(), kind, name: name.to_owned(), ..Resource::default() }
 }

@@ -19,12 +19,8 @@ use crate::queues::{Facts, counted, verdicts};
 use crate::topics::{self, Listing};
 
 pub(super) async fn build(backend: &Backend, scope: Scope) -> Graph {
-    let mut map = Builder {
-        backend,
-        scope: &scope,
-        survey: Survey::default(),
-        graph: Graph::default(),
-    };
+    let mut map =
+        Builder { backend, scope: &scope, survey: Survey::default(), graph: Graph::default() };
     let queues = map.views::<Queue>(Kind::Queue).await;
     let topics = map.views::<node_sns::Topic>(Kind::Topic).await;
     let (facts, listings, applications);
@@ -127,12 +123,7 @@ impl Builder<'_> {
         let open = phases.filter(|phase| matches!(phase, ShardPhase::Open | ShardPhase::Closing));
         stream.detail = Some(counted(open.count() as u64, "shard"));
         if is_throttled {
-            warn(
-                stream,
-                "Throttled",
-                "Writes exceed the limit of a shard.".to_owned(),
-                "stream",
-            );
+            warn(stream, "Throttled", "Writes exceed the limit of a shard.".to_owned(), "stream");
         }
         for consumer in &content.consumers {
             let to = format!("{arn}/consumer/{}:{}", consumer.name, consumer.created_ms / 1_000);
@@ -148,11 +139,7 @@ impl Builder<'_> {
         let rates = (self.rate(&metered, Flow::In), self.rate(&metered, Flow::Out));
         let stream = self.graph.add(kind, &view.arn, &view.name);
         (stream.rate_in, stream.rate_out) = rates;
-        stream.stored_bytes = self
-            .survey
-            .video_bytes
-            .get(view.record.partitions.first()?)
-            .copied();
+        stream.stored_bytes = self.survey.video_bytes.get(view.record.partitions.first()?).copied();
         stream.detail = Some(match view.retention_hours {
             0 => "no retention".to_owned(),
             hours => format!("kept for {}", counted(hours.into(), "hour")),
@@ -174,12 +161,7 @@ impl Builder<'_> {
             let summary = format!("{} % of its invocations fail.", (failed / all * 100.0).ceil());
             warn(function, "FunctionErrors", summary, "function");
         } else if throttled > 0.0 {
-            warn(
-                function,
-                "Throttled",
-                "Invocations are throttled.".to_owned(),
-                "function",
-            );
+            warn(function, "Throttled", "Invocations are throttled.".to_owned(), "function");
         }
         for to in &outline.on_success {
             self.graph.link(&arn, LinkKind::Delivery, to);
@@ -253,30 +235,21 @@ impl Builder<'_> {
         if let Some(endpoint) = &settings.endpoint {
             self.graph.link(&arn, LinkKind::DeadLetter, &to);
             to = format!("{arn}/endpoint");
-            self.graph
-                .add(Kind::Endpoint, &to, &topics::without_secrets(&endpoint.url));
+            self.graph.add(Kind::Endpoint, &to, &topics::without_secrets(&endpoint.url));
         }
         self.graph.link(&arn, LinkKind::Delivery, &to).rate = rate_out;
         if let Some(backup) = &settings.backup {
-            self.graph
-                .link(&arn, LinkKind::Delivery, &bucket_arn(&key.region, &backup.name));
+            self.graph.link(&arn, LinkKind::Delivery, &bucket_arn(&key.region, &backup.name));
         }
         Some(())
     }
 
     fn buckets(&mut self) {
         let (graph, scope) = (&mut self.graph, self.scope);
-        let mut all = self
-            .backend
-            .catalog
-            .read(|c| node_s3::buckets_of(c, &scope.account));
-        graph
-            .regions
-            .extend(all.iter().map(|(_, region, _)| (Kind::Bucket, region.clone())));
+        let mut all = self.backend.catalog.read(|c| node_s3::buckets_of(c, &scope.account));
+        graph.regions.extend(all.iter().map(|(_, region, _)| (Kind::Bucket, region.clone())));
         all.retain(|(_, region, _)| *region == scope.region);
-        graph
-            .truncated
-            .extend((all.len() > OTHERS_MAX).then_some(Kind::Bucket));
+        graph.truncated.extend((all.len() > OTHERS_MAX).then_some(Kind::Bucket));
         for (name, region, rules) in all.iter().take(OTHERS_MAX) {
             let arn = bucket_arn(region, name);
             graph.add(Kind::Bucket, &arn, name);
@@ -346,9 +319,7 @@ impl Builder<'_> {
     /// `None` if service metrics are off.
     fn rate(&self, arn: &str, flow: Flow) -> Option<f64> {
         let rates = self.survey.rates.get(arn).into_iter().flatten();
-        let sum = rates
-            .filter(|(of, _)| *of == flow)
-            .fold(0.0, |sum, (_, rate)| sum + rate);
+        let sum = rates.filter(|(of, _)| *of == flow).fold(0.0, |sum, (_, rate)| sum + rate);
         self.backend.limits.service_metrics.then(|| rounded(sum))
     }
 }
@@ -357,9 +328,7 @@ fn show_facts(queue: &mut Resource, mut facts: Facts) {
     facts.is_dead_letter_queue |= queue.is_dead_letter_queue.is_some();
     queue.is_dead_letter_queue = facts.is_dead_letter_queue.then_some(true);
     queue.waiting_receives = Some(facts.waiting_receives);
-    queue.trouble = verdicts(&facts)
-        .into_iter()
-        .find(|one| one.severity > Severity::Ok);
+    queue.trouble = verdicts(&facts).into_iter().find(|one| one.severity > Severity::Ok);
     if let Some(counts) = facts.counts {
         queue.visible = Some(counts.visible);
         queue.in_flight = Some(counts.in_flight);
@@ -372,9 +341,7 @@ fn show_facts(queue: &mut Resource, mut facts: Facts) {
 fn warn(resource: &mut Resource, code: &str, summary: String, noun: &str) {
     let name = &resource.name;
     // The name of a scaling group may have characters that a shell interprets.
-    let is_plain = name
-        .chars()
-        .all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
+    let is_plain = name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
     resource.trouble = Some(Verdict {
         code: code.to_owned(),
         severity: Severity::Warning,

@@ -66,11 +66,7 @@ pub(crate) async fn get_overview(
     let links: Vec<Link> = links.cloned().collect();
     let ends: BTreeSet<&String> = links.iter().flat_map(|link| [&link.from, &link.to]).collect();
     let linked = ends.into_iter().filter_map(|arn| graph.unlisted.get(arn));
-    let resources = graph
-        .listed
-        .values()
-        .chain(linked)
-        .filter(|one| is_wanted(&one.kind));
+    let resources = graph.listed.values().chain(linked).filter(|one| is_wanted(&one.kind));
     let regions = graph.regions.iter().filter(|(kind, _)| allowed.contains(kind));
     let regions: BTreeSet<&String> = regions.map(|(_, region)| region).collect();
     let now = context.backend.env.clock.stamp();
@@ -109,9 +105,7 @@ fn may(context: &Context<'_>, action: &str) -> bool {
 fn may_on(context: &Context<'_>, action: &str, target: &Target) -> bool {
     let access = &context.backend.access;
     access.mode() != Mode::Enforce
-        || access
-            .denial(&context.requester, action, target, &Keys::default())
-            .is_none()
+        || access.denial(&context.requester, action, target, &Keys::default()).is_none()
 }
 
 /// The calls in progress, by their scope. No graph outlives its calls.
@@ -168,10 +162,7 @@ mod tests {
                 number
             })
         };
-        assert_eq!(
-            futures::future::join_all([1, 2, 3, 4].map(call)).await,
-            [1, 2, 2, 2]
-        );
+        assert_eq!(futures::future::join_all([1, 2, 3, 4].map(call)).await, [1, 2, 2, 2]);
         assert_eq!(call(5).await, 5);
     }
 }

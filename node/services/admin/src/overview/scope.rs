@@ -17,25 +17,10 @@ pub(super) const RECORDED: [(Kind, ResourceType, &str, &str); 7] = [
     (Kind::Queue, ResourceType::Queue, "sqs", ""),
     (Kind::Topic, ResourceType::Topic, "sns", ""),
     (Kind::Stream, ResourceType::Stream, "kinesis", "stream/"),
-    (
-        Kind::VideoStream,
-        ResourceType::VideoStream,
-        "kinesisvideo",
-        "stream/",
-    ),
+    (Kind::VideoStream, ResourceType::VideoStream, "kinesisvideo", "stream/"),
     (Kind::Function, ResourceType::Function, "lambda", "function:"),
-    (
-        Kind::Application,
-        ResourceType::Application,
-        "kinesisanalytics",
-        "application/",
-    ),
-    (
-        Kind::DeliveryStream,
-        ResourceType::DeliveryStream,
-        "firehose",
-        "deliverystream/",
-    ),
+    (Kind::Application, ResourceType::Application, "kinesisanalytics", "application/"),
+    (Kind::DeliveryStream, ResourceType::DeliveryStream, "firehose", "deliverystream/"),
 ];
 
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -56,11 +41,7 @@ impl Scope {
 
     /// The first keys of a type, and whether there are more.
     pub(super) fn keys(&self, backend: &Backend, of: ResourceType) -> (Vec<ResourceKey>, bool) {
-        let max = if of == ResourceType::Queue {
-            QUEUES_MAX
-        } else {
-            OTHERS_MAX
-        };
+        let max = if of == ResourceType::Queue { QUEUES_MAX } else { OTHERS_MAX };
         let first = self.key(of, "");
         backend.catalog.read(|catalog| {
             let mut keys = catalog.resources(&first, None).filter_map(|one| one.key.clone());
@@ -73,14 +54,10 @@ impl Scope {
         let after = |region: &str| {
             let mut from = self.key(of, "");
             from.region = format!("{region}\0");
-            let key = backend
-                .catalog
-                .read(|c| c.all_from(from.clone()).next()?.key.clone())?;
+            let key = backend.catalog.read(|c| c.all_from(from.clone()).next()?.key.clone())?;
             (key.account == self.account).then_some(key.region)
         };
-        std::iter::successors(after(""), |region| after(region))
-            .take(REGIONS_MAX)
-            .collect()
+        std::iter::successors(after(""), |region| after(region)).take(REGIONS_MAX).collect()
     }
 }
 
@@ -89,19 +66,13 @@ impl Scope {
 pub(super) fn describe(key: &ResourceKey) -> Option<(Kind, String)> {
     let (kind, _, service, prefix) = RECORDED.iter().find(|row| row.1 == key.resource_type())?;
     let resource = format!("{prefix}{}", key.name);
-    Some((
-        *kind,
-        Arn::new(service, &key.region, &key.account, &resource).to_string(),
-    ))
+    Some((*kind, Arn::new(service, &key.region, &key.account, &resource).to_string()))
 }
 
 /// The key of an ARN, without a function's qualifier or a stream's consumer.
 pub(super) fn key_of(arn: Arn<'_>) -> Option<ResourceKey> {
     let (_, of, _, prefix) = RECORDED.iter().find(|row| row.2 == arn.service)?;
-    let scope = Scope {
-        account: arn.account.to_owned(),
-        region: arn.region.to_owned(),
-    };
+    let scope = Scope { account: arn.account.to_owned(), region: arn.region.to_owned() };
     Some(scope.key(*of, arn.resource.strip_prefix(prefix)?.split([':', '/']).next()?))
 }
 

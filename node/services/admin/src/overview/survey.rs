@@ -103,9 +103,8 @@ impl Question for SurveyScope {
 
     async fn answer(self, admin: &Admin) -> Option<Survey> {
         let (backend, scope, mut survey) = (&admin.backend, &self.0, Survey::default());
-        let rates = backend
-            .meters
-            .rates(|key| key.account == scope.account && key.region == scope.region);
+        let rates =
+            backend.meters.rates(|key| key.account == scope.account && key.region == scope.region);
         for (key, rates) in rates {
             let mut found = Vec::new();
             for ((part, metric), rate) in rates.iter().filter(|(_, rate)| rate.sum > 0.0) {
@@ -122,22 +121,15 @@ impl Question for SurveyScope {
         }
         for key in scope.keys(backend, ResourceType::DeliveryStream).0 {
             let error = node_firehose::delivery_error(backend, &key);
-            survey
-                .errors
-                .extend(describe(&key).map(|(_, arn)| arn).zip(error));
+            survey.errors.extend(describe(&key).map(|(_, arn)| arn).zip(error));
         }
         for key in scope.keys(backend, ResourceType::VideoStream).0 {
             survey.video_bytes.extend(stored_bytes(backend, &key));
         }
         let alarms = scope.key(ResourceType::Alarms, "");
-        let id = backend.catalog.read(|catalog| {
-            catalog
-                .resources(&alarms, None)
-                .next()?
-                .partitions
-                .first()
-                .copied()
-        });
+        let id = backend
+            .catalog
+            .read(|catalog| catalog.resources(&alarms, None).next()?.partitions.first().copied());
         // A replica with a scaling group is never parked.
         if let Some(group) = id.and_then(|id| backend.groups.get(GroupId(id))) {
             survey.scaling_applied = *group.replica().applied().borrow();
@@ -149,9 +141,7 @@ impl Question for SurveyScope {
 
 /// A resource's only group, and the size of its replica on this node.
 fn stored_bytes(backend: &Backend, key: &ResourceKey) -> Option<(u64, u64)> {
-    let id = backend
-        .catalog
-        .read(|c| c.resource(key)?.partitions.first().copied())?;
+    let id = backend.catalog.read(|c| c.resource(key)?.partitions.first().copied())?;
     let bytes = match backend.groups.get(GroupId(id)) {
         Some(group) => group.replica().read(|machine| machine.message_bytes()),
         None => backend.groups.parked_messages(GroupId(id))?.bytes,
@@ -180,9 +170,7 @@ impl Question for ReportQueues {
 
 /// The facts of each queue, in their order.
 pub(super) async fn facts(backend: &Backend, queues: &[Arc<QueueView>]) -> Vec<Facts> {
-    let pages = queues
-        .chunks(QUEUES_AT_ONCE)
-        .map(|page| facts_of_page(backend, page));
+    let pages = queues.chunks(QUEUES_AT_ONCE).map(|page| facts_of_page(backend, page));
     join_all(pages).await.into_iter().flatten().collect()
 }
 
@@ -190,15 +178,11 @@ async fn facts_of_page(backend: &Backend, queues: &[Arc<QueueView>]) -> Vec<Fact
     let (begun, mut all) = (Instant::now(), vec![Facts::default(); queues.len()]);
     let mut unknown = Vec::from_iter(0..queues.len());
     loop {
-        let groups = unknown
-            .iter()
-            .map(|at| queues[*at].partition(0).group.0)
-            .collect();
+        let groups = unknown.iter().map(|at| queues[*at].partition(0).group.0).collect();
         let answers = ask_all(backend, &ReportQueues(groups)).await;
         for (asked, at) in unknown.iter().enumerate() {
-            let reports = answers
-                .iter()
-                .filter_map(|(node, all)| Some((*node, all.get(asked)?.as_ref()?)));
+            let reports =
+                answers.iter().filter_map(|(node, all)| Some((*node, all.get(asked)?.as_ref()?)));
             all[*at] = Facts::gather(backend, &queues[*at], &Vec::from_iter(reports));
         }
         unknown.retain(|at| all[*at].counts.is_none() && verdicts(&all[*at])[0].code == "Unknown");

@@ -25,10 +25,7 @@ pub(crate) async fn diagnose_queue(
 ) -> Result<Diagnosis, ApiError> {
     let queue = resources::queue(context, &input.arn).await?;
     let answers = nodes::ask_all(context.backend, &AskReport(input.arn)).await;
-    let reports: Vec<_> = answers
-        .iter()
-        .map(|(node, (report, _))| (*node, report))
-        .collect();
+    let reports: Vec<_> = answers.iter().map(|(node, (report, _))| (*node, report)).collect();
     let facts = Facts::gather(context.backend, &queue, &reports);
     let held = held_groups(&facts).take(LISTED_MAX).map(|lock| HeldGroup {
         group: lock.group.clone(),
@@ -68,9 +65,7 @@ type Consumer = (u64, String, Option<String>);
 /// The latest consumers, each once, although several nodes may have seen it.
 fn latest(all: BTreeSet<&Consumer>, now_ms: u64) -> Vec<QueueConsumer> {
     let mut seen = BTreeSet::new();
-    let distinct = all
-        .into_iter()
-        .filter(|&(_, who, address)| seen.insert((who, address)));
+    let distinct = all.into_iter().filter(|&(_, who, address)| seen.insert((who, address)));
     let listed = distinct.map(|(ago_ms, principal, address)| QueueConsumer {
         principal: principal.clone(),
         address: address.clone(),

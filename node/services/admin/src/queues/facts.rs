@@ -58,11 +58,7 @@ impl Facts {
         let watched_ms = least(|report| Some(report.watched_ms)).unwrap_or(0);
         let mut facts = Facts {
             // A name with a leading hyphen would be read as a flag.
-            name: if key.name.starts_with('-') {
-                of_queue(&key)
-            } else {
-                key.name
-            },
+            name: if key.name.starts_with('-') { of_queue(&key) } else { key.name },
             now_ms: stamp.unwrap_or_else(|| backend.catalog.time()).0,
             visibility_timeout_ms: queue.settings.visibility_timeout_ms,
             is_dead_letter_queue,

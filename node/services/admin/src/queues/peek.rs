@@ -72,12 +72,7 @@ pub(crate) async fn peek(context: &Context<'_>, input: Peek) -> Result<Page, Api
             messages.push(message);
         }
     }
-    Ok(Page {
-        messages,
-        scanned: scan.scanned,
-        at_end: scan.is_at_end(),
-        next_token: scan.token(),
-    })
+    Ok(Page { messages, scanned: scan.scanned, at_end: scan.is_at_end(), next_token: scan.token() })
 }
 
 pub(crate) async fn summarize_dead_letters(
@@ -86,10 +81,7 @@ pub(crate) async fn summarize_dead_letters(
 ) -> Result<DeadLetterSummary, ApiError> {
     let _turn = context.service.scans.turn(context).await?;
     let queue = resources::queue(context, &input.arn).await?;
-    let query = Query {
-        omits_bodies: true,
-        ..Query::default()
-    };
+    let query = Query { omits_bodies: true, ..Query::default() };
     let mut scan = Scan::new(context.backend, &queue, query, input.next_token.as_deref())?;
     let mut counts = BTreeMap::new();
     while let Some((_, item)) = scan.next().await? {
@@ -118,15 +110,11 @@ fn has_origin(input: &Peek, dead: Option<&DeadLetter>) -> bool {
     agrees(&input.source_arn, dead.map(|dead| dead.source_arn.as_str()))
         && agrees(&input.cause, dead.map(|dead| dead.cause.as_str()))
         && input.dead_start_time.is_none_or(|start| time >= Some(start))
-        && input
-            .dead_end_time
-            .is_none_or(|end| time.is_some_and(|time| time < end))
+        && input.dead_end_time.is_none_or(|end| time.is_some_and(|time| time < end))
 }
 
 fn decode(item: &Item) -> Result<(Delivered, Attributes), ApiError> {
-    let stored = item
-        .payload()
-        .ok_or_else(|| unexpected_reply(&"an undecodable message"))?;
+    let stored = item.payload().ok_or_else(|| unexpected_reply(&"an undecodable message"))?;
     let attributes = Attributes::decode(stored.attributes.clone()).unwrap_or_default();
     Ok((stored, attributes))
 }

@@ -173,12 +173,7 @@ impl Question for Wake {
     async fn answer(self, admin: &Admin) -> Option<()> {
         let (groups, id) = (&admin.backend.groups, GroupId(self.0));
         if groups.get(id).is_none() {
-            groups
-                .wake(id)
-                .await?
-                .lead_or_follow(ELECTION_TIMEOUT)
-                .await
-                .ok()?;
+            groups.wake(id).await?.lead_or_follow(ELECTION_TIMEOUT).await.ok()?;
         }
         Some(())
     }

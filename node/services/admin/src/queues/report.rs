@@ -77,9 +77,7 @@ pub(crate) fn report(backend: &Backend, queue: &QueueView) -> Report {
     let (watched_ms, activity) = backend.with_service(of_queue).unwrap_or_default();
     let groups = queue.partitions.iter().map(|partition| partition.group);
     Report {
-        replicas: groups
-            .filter_map(|id| Some((id.0, replica(backend, id)?)))
-            .collect(),
+        replicas: groups.filter_map(|id| Some((id.0, replica(backend, id)?))).collect(),
         watched_ms,
         waiting: activity.waiting,
         received_ago_ms: activity.consumers.iter().map(|(.., at)| ago_ms(*at)).min(),

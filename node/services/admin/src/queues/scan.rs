@@ -41,23 +41,13 @@ impl<'a> Scan<'a> {
     ) -> Result<Scan<'a>, ApiError> {
         let mut batches: Vec<Batch> = queue.partitions.iter().map(|_| Batch::default()).collect();
         if let Some(token) = token {
-            let sequences = token
-                .strip_prefix(&token_prefix(queue))
-                .ok_or_else(foreign_token)?;
+            let sequences = token.strip_prefix(&token_prefix(queue)).ok_or_else(foreign_token)?;
             for (place, sequence) in sequences.split('.').enumerate() {
                 let batch = batches.get_mut(place).ok_or_else(foreign_token)?;
                 batch.next = sequence.parse().map_err(|_| foreign_token())?;
             }
         }
-        Ok(Scan {
-            backend,
-            queue,
-            query,
-            ahead: 1_000,
-            batches,
-            scanned: 0,
-            bytes: 0,
-        })
+        Ok(Scan { backend, queue, query, ahead: 1_000, batches, scanned: 0, bytes: 0 })
     }
 
     /// The next message and its partition. `None` at the end, or when the call has done its share.
@@ -85,9 +75,7 @@ impl<'a> Scan<'a> {
     }
 
     pub(super) fn is_at_end(&self) -> bool {
-        self.batches
-            .iter()
-            .all(|batch| batch.is_last && batch.items.is_empty())
+        self.batches.iter().all(|batch| batch.is_last && batch.items.is_empty())
     }
 
     /// The token that continues after the last message returned.

@@ -59,9 +59,7 @@ async fn entry(
     let authorize = |arn| context.authorize_arn("sqs:SendMessage", arn, &Keys::default());
     parse_arn(arn).and_then(authorize).map_err(Failure::Call)?;
     let Some(to) = context.backend.catalog.resource_here::<Queue>(&key) else {
-        return reject(format!(
-            "{arn} does not exist. Create it, or name another destination."
-        ));
+        return reject(format!("{arn} does not exist. Create it, or name another destination."));
     };
     if to.record.key == from.record.key {
         return reject("It is already in this queue. Name another destination.".to_owned());
@@ -91,19 +89,13 @@ async fn edit(
     body: &str,
 ) -> Result<Edit, Failure> {
     let rejection = |error: ApiError| Failure::Message(error.message().to_owned());
-    let wire = MessageWire {
-        body: Some(Text(body.to_owned().into())),
-        ..MessageWire::default()
-    };
+    let wire = MessageWire { body: Some(Text(body.to_owned().into())), ..MessageWire::default() };
     OutgoingMessage::check(wire).map_err(rejection)?;
     let bytes_max = to.settings.message_bytes_max;
     if body.len().saturating_add(message.attribute_bytes as usize) > bytes_max {
         return Err(rejection(message_too_long(bytes_max, false)));
     }
-    let key = context
-        .backend
-        .sealer
-        .key(to.encryption.as_ref(), Some(&context.requester));
+    let key = context.backend.sealer.key(to.encryption.as_ref(), Some(&context.requester));
     let key = key.await.map_err(|error| match error {
         KeyError::Unavailable(_) => Failure::Call(service_unavailable()),
         error => Failure::Message(error.to_string()),

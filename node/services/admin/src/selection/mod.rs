@@ -68,19 +68,12 @@ fn check(context: &Context<'_>, input: &Selection, action: Action) -> Result<()>
              `millrace cluster status` shows the level of each node."
         )));
     }
-    let bodies = || {
-        input
-            .messages
-            .iter()
-            .filter_map(|selected| selected.body.as_ref())
-    };
+    let bodies = || input.messages.iter().filter_map(|selected| selected.body.as_ref());
     if action != Action::Redrive && (input.destination_arn.is_some() || bodies().next().is_some()) {
         return Err(invalid("Only RedriveMessages takes Body and DestinationArn."));
     }
     if bodies().map(String::len).sum::<usize>() > api_sqs::message::BYTES_MAX {
-        return Err(invalid(
-            "The bodies exceed 1 MiB in total. Select fewer messages.",
-        ));
+        return Err(invalid("The bodies exceed 1 MiB in total. Select fewer messages."));
     }
     match &input.destination_arn {
         Some(arn) if destinations::queue_key(arn).is_none() => {
@@ -99,9 +92,7 @@ fn split<'a>(
     let mut handles = Vec::new();
     for (position, selected) in input.messages.iter().enumerate() {
         let handle = Handle::parse(&selected.handle).ok_or_else(|| {
-            invalid(format!(
-                "Messages[{position}].Handle is not a handle from PeekMessages."
-            ))
+            invalid(format!("Messages[{position}].Handle is not a handle from PeekMessages."))
         })?;
         if handle.created_ms == queue.record.created_ms {
             handles.push((position, handle));
@@ -109,16 +100,9 @@ fn split<'a>(
     }
     handles.sort_by_key(|(_, handle)| handle.sequence);
     let shares = queue.partitions.iter().map(|partition| {
-        let own = handles
-            .iter()
-            .filter(|(_, handle)| handle.group == partition.group);
+        let own = handles.iter().filter(|(_, handle)| handle.group == partition.group);
         let items = own.map(|(position, handle)| Item::new(*position, handle.sequence));
-        Share {
-            context,
-            input,
-            partition,
-            items: items.collect(),
-        }
+        Share { context, input, partition, items: items.collect() }
     });
     Ok(shares.filter(|share| !share.items.is_empty()).collect())
 }

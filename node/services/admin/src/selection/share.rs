@@ -49,15 +49,8 @@ pub(super) struct Item {
 
 impl Item {
     pub(super) fn new(position: usize, sequence: u64) -> Item {
-        let entry = SelectEntry {
-            sequence,
-            ..SelectEntry::default()
-        };
-        Item {
-            position,
-            entry,
-            objection: None,
-        }
+        let entry = SelectEntry { sequence, ..SelectEntry::default() };
+        Item { position, entry, objection: None }
     }
 }
 
@@ -66,13 +59,7 @@ impl Share<'_> {
     pub(super) async fn act(&self, action: Action) -> Result<Vec<(usize, Receipt)>> {
         let dry_run = self.input.dry_run.unwrap_or_default();
         let entries = self.items.iter().map(|item| item.entry.clone()).collect();
-        let selected = self
-            .select(Select {
-                action: action.into(),
-                entries,
-                dry_run,
-            })
-            .await?;
+        let selected = self.select(Select { action: action.into(), entries, dry_run }).await?;
         let receipts = self.items.iter().zip(&selected);
         let receipts = receipts.map(|(item, entry)| self.receipt(action, item, entry));
         let mut receipts: Vec<Receipt> = receipts.collect();
@@ -80,12 +67,7 @@ impl Share<'_> {
             // The move is committed. Without news, its receipts say that it is in transit.
             let _ = tokio::time::timeout(ARRIVAL_WAIT, self.await_arrivals(&mut receipts)).await;
         }
-        Ok(self
-            .items
-            .iter()
-            .map(|item| item.position)
-            .zip(receipts)
-            .collect())
+        Ok(self.items.iter().map(|item| item.position).zip(receipts).collect())
     }
 
     /// A purge also empties the outbox. So callers who purge the rest must know what has arrived.
@@ -99,15 +81,9 @@ impl Share<'_> {
         while !moving.is_empty() {
             tokio::time::sleep(pause).await;
             pause *= 2;
-            let entries = moving.iter().map(|(item, _)| SelectEntry {
-                edit: None,
-                ..item.entry
-            });
-            let probe = Select {
-                action: Action::Delete.into(),
-                entries: entries.collect(),
-                dry_run: true,
-            };
+            let entries = moving.iter().map(|(item, _)| SelectEntry { edit: None, ..item.entry });
+            let probe =
+                Select { action: Action::Delete.into(), entries: entries.collect(), dry_run: true };
             let states = self.select(probe).await?;
             for ((item, receipt), state) in std::mem::take(&mut moving).into_iter().zip(states) {
                 match state.outcome() {
@@ -140,18 +116,12 @@ impl Share<'_> {
                 "An earlier message of its group is in flight or was rejected. Handle that first.",
             ),
             // On a retry, the first attempt's objection may no longer hold.
-            SelectOutcome::NoTarget => rejected(
-                item.objection
-                    .as_deref()
-                    .unwrap_or("It had no destination. Try again."),
-            ),
+            SelectOutcome::NoTarget => {
+                rejected(item.objection.as_deref().unwrap_or("It had no destination. Try again."))
+            }
         };
         let destination_arn = self.context.backend.catalog.read(|catalog| {
-            catalog
-                .group(GroupId(entry.target?))?
-                .resource
-                .as_ref()
-                .map(arn::of_queue)
+            catalog.group(GroupId(entry.target?))?.resource.as_ref().map(arn::of_queue)
         });
         let id = entry.message_id.as_ref().try_into().ok();
         Receipt {
@@ -165,10 +135,7 @@ impl Share<'_> {
 
     pub(super) async fn describe(&self) -> Result<Vec<Description>> {
         let sequences = self.items.iter().map(|item| item.entry.sequence).collect();
-        match self
-            .ask(Bytes::new(), QueueOp::Describe(Describe { sequences }))
-            .await?
-        {
+        match self.ask(Bytes::new(), QueueOp::Describe(Describe { sequences })).await? {
             QueueAnswer::Described(described) => Ok(described.messages),
             other => Err(unexpected_reply(&other)),
         }
@@ -182,10 +149,9 @@ impl Share<'_> {
         };
         match self.ask(invocation, QueueOp::Select(select)).await? {
             QueueAnswer::Selected(answer) if answer.entries.len() == count => Ok(answer.entries),
-            QueueAnswer::Rejected(_) => Err(ApiError::new(
-                self.context.call.framing.throttled().spec(),
-                OUTBOX_FULL,
-            )),
+            QueueAnswer::Rejected(_) => {
+                Err(ApiError::new(self.context.call.framing.throttled().spec(), OUTBOX_FULL))
+            }
             other => Err(unexpected_reply(&other)),
         }
     }
@@ -194,13 +160,8 @@ impl Share<'_> {
         let op = Some(op);
         let command = QueueCommand { invocation, op }.encode_to_vec().into();
         let waited = &mut Duration::default();
-        let reply = self
-            .context
-            .partition_reply(self.partition, command, None, waited)
-            .await?;
+        let reply = self.context.partition_reply(self.partition, command, None, waited).await?;
         let reply: QueueReply = reply.ok_or_else(|| not_found(&self.input.arn))?;
-        reply
-            .answer
-            .ok_or_else(|| unexpected_reply(&"a reply without an answer"))
+        reply.answer.ok_or_else(|| unexpected_reply(&"a reply without an answer"))
     }
 }

@@ -34,14 +34,10 @@ pub(crate) async fn inspect_stream(
 ) -> Result<Stream, ApiError> {
     let (backend, stream) = (context.backend, resources::stream(context, &input.arn).await?);
     let records = stream.record.stream.iter().flat_map(|stream| &stream.shards);
-    let records: Vec<_> = records
-        .filter(|shard| shard.phase() != ShardPhase::Awaited)
-        .collect();
+    let records: Vec<_> = records.filter(|shard| shard.phase() != ShardPhase::Awaited).collect();
     let arn = api_admin::parse_arn(&input.arn)?;
-    let question = SurveyStream {
-        arn: arn.to_string(),
-        tables: leases::tables(context, arn.region),
-    };
+    let question =
+        SurveyStream { arn: arn.to_string(), tables: leases::tables(context, arn.region) };
     let surveys = nodes::ask_all(backend, &question).await;
     let readers = merge(surveys.values().flat_map(|survey| &survey.readers));
 
@@ -58,9 +54,7 @@ pub(crate) async fn inspect_stream(
             questions.entry(*node).or_default().0.extend(position);
         }
     }
-    let asked = questions
-        .iter()
-        .map(|(node, question)| nodes::ask(backend, *node, question));
+    let asked = questions.iter().map(|(node, question)| nodes::ask(backend, *node, question));
     let lags: Vec<_> = join_all(asked).await.into_iter().flatten().flatten().collect();
     let consumers = readers.into_iter().enumerate().map(|(at, (kind, reader))| {
         let own: Vec<u64> = lags.iter().filter(|lag| lag.0 == at).map(|lag| lag.1).collect();
@@ -89,9 +83,8 @@ type Reader = (ConsumerKind, StreamReader);
 fn merge<'a>(reports: impl Iterator<Item = &'a Reader>) -> Vec<Reader> {
     let mut all: BTreeMap<(ConsumerKind, &str), Reader> = BTreeMap::new();
     for (kind, report) in reports {
-        let (_, reader) = all
-            .entry((*kind, report.name.as_str()))
-            .or_insert_with(|| (*kind, report.clone()));
+        let (_, reader) =
+            all.entry((*kind, report.name.as_str())).or_insert_with(|| (*kind, report.clone()));
         for (shard, progress) in &report.shards {
             let known = reader.shards.entry(*shard).or_default();
             *known = (*known).max(*progress);
@@ -111,11 +104,7 @@ fn shown(shard: &ShardRecord, load: Option<&Load>) -> Shard {
     let key = |bytes: &[u8], default| HashKey::from_bytes(bytes).unwrap_or(default).to_string();
     Shard {
         id: ShardId(shard.number).to_string(),
-        parents: shard
-            .parents
-            .iter()
-            .map(|parent| ShardId(*parent).to_string())
-            .collect(),
+        parents: shard.parents.iter().map(|parent| ShardId(*parent).to_string()).collect(),
         starting_hash_key: key(&shard.first_hash_key, HashKey::MIN),
         ending_hash_key: key(&shard.last_hash_key, HashKey::MAX),
         open: shard.phase() != ShardPhase::Closed,
@@ -176,18 +165,15 @@ impl Question for SurveyStream {
                 node_firehose::stream_readers(backend, &self.arn, &content.shards),
             ),
         ];
-        let readers = readers
-            .into_iter()
-            .flat_map(|(kind, all)| all.into_iter().map(move |one| (kind, one)));
+        let readers =
+            readers.into_iter().flat_map(|(kind, all)| all.into_iter().map(move |one| (kind, one)));
         let loads = content
             .shards
             .iter()
             .filter_map(|shard| Some((shard.group, load(backend, GroupId(shard.group))?)));
         Some(Survey {
             loads: loads.collect(),
-            readers: readers
-                .take(POSITIONS_MAX.div_ceil(content.shards.len().max(1)))
-                .collect(),
+            readers: readers.take(POSITIONS_MAX.div_ceil(content.shards.len().max(1))).collect(),
         })
     }
 }
@@ -244,11 +230,7 @@ async fn lag_ms(
     let Some(group) = backend.groups.get(id) else {
         // A parked shard knows only its count and its newest record. Checkpoints have seconds.
         let parked = backend.groups.parked_messages(id)?;
-        return match parked
-            .newest_sent_ms
-            .checked_sub(at.since_ms)
-            .filter(|_| parked.count > 0)
-        {
+        return match parked.newest_sent_ms.checked_sub(at.since_ms).filter(|_| parked.count > 0) {
             None => Some(0),
             Some(_) if at.next < parked.count => age(parked.newest_sent_ms),
             Some(_) if at.since_ms == 0 => None,
@@ -270,7 +252,5 @@ async fn lag_ms(
         return age(at.since_ms);
     }
     let read = group.read_payloads(found).await.ok()?;
-    read.records
-        .first()
-        .map_or(Some(0), |record| age(record.arrived_ms))
+    read.records.first().map_or(Some(0), |record| age(record.arrived_ms))
 }

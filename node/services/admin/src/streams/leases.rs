@@ -39,10 +39,7 @@ pub(super) async fn reader(
     let items = items(admin, GroupId(group), deadline).await?;
     (items.iter().map(|item| item.value.len()).sum::<usize>() <= TABLE_BYTES_MAX).then_some(())?;
     let prefix = format!("{}:{}:", stream.account, stream.name);
-    let mut reader = StreamReader {
-        name,
-        ..StreamReader::default()
-    };
+    let mut reader = StreamReader { name, ..StreamReader::default() };
     let (mut is_ours, mut leases, mut held) = (false, 0, 0);
     for item in items {
         tokio::task::consume_budget().await;
@@ -69,14 +66,7 @@ pub(super) async fn reader(
             (None, "TRIM_HORIZON") => (0, 0),
             (None, _) => continue,
         };
-        reader.shards.insert(
-            shard.number,
-            Progress {
-                version: item.version,
-                next,
-                since_ms,
-            },
-        );
+        reader.shards.insert(shard.number, Progress { version: item.version, next, since_ms });
     }
     reader.detail = Some(format!("{held} of {leases} leases have an owner"));
     is_ours.then_some(reader)
@@ -84,15 +74,8 @@ pub(super) async fn reader(
 
 /// A table's items, if this node leads it or has it parked.
 async fn items(admin: &Admin, id: GroupId, deadline: Instant) -> Option<Vec<Item>> {
-    if let Some(group) = admin
-        .backend
-        .groups
-        .get(id)
-        .filter(|group| group.leadership().leads)
-    {
-        return group
-            .replica()
-            .read(|machine| Some(machine.as_items()?.with_prefix(&[])));
+    if let Some(group) = admin.backend.groups.get(id).filter(|group| group.leadership().leads) {
+        return group.replica().read(|machine| Some(machine.as_items()?.with_prefix(&[])));
     }
     let (_, rows) = parked::rows(admin, id, ITEMS, deadline).await?;
     rows.iter().map(|row| Item::decode(row.clone()).ok()).collect()

@@ -43,11 +43,7 @@ struct Portion<'a> {
 }
 
 pub(crate) async fn peek(context: &Context<'_>, peek: Peek) -> Result<Page, ApiError> {
-    reject_options(
-        &peek,
-        "stream",
-        ("AttributeFilter", peek.attribute_filter.is_some()),
-    )?;
+    reject_options(&peek, "stream", ("AttributeFilter", peek.attribute_filter.is_some()))?;
     let matcher = Matcher::new(&peek)?;
     context.catch_up().await?;
     let stream = resources::stream(context, &peek.arn).await?;
@@ -55,15 +51,11 @@ pub(crate) async fn peek(context: &Context<'_>, peek: Peek) -> Result<Page, ApiE
     let mut starts = starts(&peek, &stream, &cursor)?;
     let later = starts.get(SHARDS_MAX).map(|(shard, _)| shard.number);
     starts.truncate(SHARDS_MAX);
-    let reads = starts
-        .iter()
-        .map(|start| read(context, &peek, &stream, *start, starts.len()));
+    let reads = starts.iter().map(|start| read(context, &peek, &stream, *start, starts.len()));
     let portions = try_join_all(reads).await?;
 
-    let mut merged: Vec<_> = portions
-        .iter()
-        .flat_map(|of| of.records.iter().map(move |record| (of, record)))
-        .collect();
+    let mut merged: Vec<_> =
+        portions.iter().flat_map(|of| of.records.iter().map(move |record| (of, record))).collect();
     merged.sort_by_key(|(_, record)| record.arrived_ms);
     let mut opener = context.backend.sealer.opener(None, Some(&context.requester));
     let (mut page, mut bytes) = (Page::default(), 0);
@@ -72,19 +64,12 @@ pub(crate) async fn peek(context: &Context<'_>, peek: Peek) -> Result<Page, ApiE
         (page.scanned, bytes) = (page.scanned + 1, bytes + record.data.len());
         let (message, mut data) = (describe(portion.shard, record), record.data.clone());
         if is_named(&peek, &message) {
-            let opened = if record.is_envelope {
-                opener.open(&mut data).await
-            } else {
-                Ok(())
-            };
+            let opened = if record.is_envelope { opener.open(&mut data).await } else { Ok(()) };
             let body = opened.map(|()| data).map_err(|error| error.to_string());
             page.messages.extend(matcher.select(message, body, &[]));
         }
         // That shard's unread records may be older than the rest of this read.
-        let is_last = portion
-            .records
-            .last()
-            .is_some_and(|last| last.index == record.index);
+        let is_last = portion.records.last().is_some_and(|last| last.index == record.index);
         if is_last && portion.has_more || page.messages.len() >= peek.limit() || bytes >= BYTES_MAX
         {
             break;
@@ -103,12 +88,7 @@ impl Cursor {
     fn parse(peek: &Peek, stream: &View<Stream>) -> Option<Cursor> {
         let (arn, created_ms) = (peek.arn.clone(), stream.record.created_ms);
         let Some(token) = &peek.next_token else {
-            return Some(Cursor {
-                arn,
-                created_ms,
-                shard: 0,
-                next: BTreeMap::new(),
-            });
+            return Some(Cursor { arn, created_ms, shard: 0, next: BTreeMap::new() });
         };
         let cursor: Cursor =
             serde_json::from_slice(&BASE64_URL_SAFE_NO_PAD.decode(token).ok()?).ok()?;
@@ -122,23 +102,15 @@ fn starts<'a>(
     stream: &'a View<Stream>,
     cursor: &Cursor,
 ) -> Result<Vec<(&'a ShardRecord, u64)>, ApiError> {
-    let mut shards: Vec<_> = stream
-        .record
-        .stream
-        .iter()
-        .flat_map(|stream| &stream.shards)
-        .collect();
+    let mut shards: Vec<_> =
+        stream.record.stream.iter().flat_map(|stream| &stream.shards).collect();
     if let Some(id) = &peek.shard_id {
         shards.retain(|shard| ShardId::read(id) == Some(ShardId(shard.number)));
         if shards.is_empty() {
             return Err(invalid(format!("The stream has no shard {id}.")));
         }
     }
-    let ids = peek
-        .message_ids
-        .iter()
-        .flatten()
-        .map(|id| SequenceNumber::read(id));
+    let ids = peek.message_ids.iter().flatten().map(|id| SequenceNumber::read(id));
     let ids: Option<Vec<_>> = ids.collect();
     let ids = ids.ok_or_else(|| invalid("A stream's MessageIds must be sequence numbers."))?;
     shards.retain(|shard| {
@@ -147,9 +119,7 @@ fn starts<'a>(
     let starts = shards.into_iter().filter_map(|shard| {
         let mut from = cursor.next.get(&shard.number).copied().unwrap_or(0);
         if peek.message_ids.is_some() {
-            let ahead = ids
-                .iter()
-                .filter(|id| id.shard == shard.number && id.index >= from);
+            let ahead = ids.iter().filter(|id| id.shard == shard.number && id.index >= from);
             from = ahead.map(|id| id.index).min()?;
         }
         (shard.phase() != ShardPhase::Closed || from < shard.records).then_some((shard, from))
@@ -172,25 +142,16 @@ async fn read<'a>(
         bytes_max: (BYTES_MAX / shards) as u64,
         ..ReadRecords::default()
     };
-    let partition = stream
-        .of_group(GroupId(shard.group))
-        .ok_or_else(service_unavailable)?;
-    let Ok(Ok(read)) = context
-        .backend
-        .internal()
-        .records(partition, question, Duration::ZERO)
-        .await
+    let partition = stream.of_group(GroupId(shard.group)).ok_or_else(service_unavailable)?;
+    let Ok(Ok(read)) =
+        context.backend.internal().records(partition, question, Duration::ZERO).await
     else {
         return Err(service_unavailable());
     };
     let (end_ms, mut records) = (peek.end_time.unwrap_or(u64::MAX), read.records);
     records.retain(|record| record.arrived_ms < end_ms);
     let has_more = (1..end_ms).contains(&read.next_arrived_ms);
-    Ok(Portion {
-        shard,
-        records,
-        has_more,
-    })
+    Ok(Portion { shard, records, has_more })
 }
 
 fn describe(shard: &ShardRecord, record: &Record) -> Message {

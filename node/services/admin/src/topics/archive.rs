@@ -29,11 +29,7 @@ pub(crate) async fn peek(context: &Context<'_>, peek: Peek) -> Result<Page, ApiE
     let log = topic.partition(0);
     let prefix = format!("{}-{}-", topic.record.created_ms, log.group.0);
     let position = |token: &String| token.strip_prefix(&prefix)?.parse().ok();
-    let mut next = peek
-        .next_token
-        .as_ref()
-        .map_or(Some(0), position)
-        .ok_or_else(foreign_token)?;
+    let mut next = peek.next_token.as_ref().map_or(Some(0), position).ok_or_else(foreign_token)?;
     // This opens a parked topic, and returns once its leader has all acknowledged messages.
     let opened = backend.internal().subscriptions(log.group, List::default()).await;
     opened.map_err(|_| service_unavailable())?;
@@ -49,21 +45,10 @@ pub(crate) async fn peek(context: &Context<'_>, peek: Peek) -> Result<Page, ApiE
     let read = nodes::ask_leader(backend, log, &question).await;
     let (stored, at_end) = read.map_err(|_| service_unavailable())?;
 
-    let mut page = Page {
-        at_end,
-        ..Page::default()
-    };
+    let mut page = Page { at_end, ..Page::default() };
     let mut opener = backend.sealer.opener(None, Some(&context.requester));
-    let reader = context
-        .requester
-        .account()
-        .unwrap_or(context.call.caller.account.as_str());
-    for Archived {
-        sequence,
-        message,
-        payload,
-    } in stored
-    {
+    let reader = context.requester.account().unwrap_or(context.call.caller.account.as_str());
+    for Archived { sequence, message, payload } in stored {
         let is_late = peek.end_time.is_some_and(|end| message.time >= end);
         if is_late || page.messages.len() >= peek.limit() {
             page.at_end = is_late;

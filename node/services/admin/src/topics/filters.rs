@@ -21,20 +21,13 @@ pub(crate) async fn test_filters(
     let wire = wire.map_err(|error| invalid(format!("Attributes are not valid: {error}.")))?;
     let attributes = api_sns::message_attributes::check(wire, "");
     let attributes = attributes.map_err(|error| invalid(error.message().to_owned()))?;
-    let bytes = attributes
-        .iter()
-        .fold(test.body.len(), |sum, one| sum + one.size());
+    let bytes = attributes.iter().fold(test.body.len(), |sum, one| sum + one.size());
     if bytes > MESSAGE_BYTES_MAX {
-        return Err(invalid(format!(
-            "The message has more than {MESSAGE_BYTES_MAX} bytes."
-        )));
+        return Err(invalid(format!("The message has more than {MESSAGE_BYTES_MAX} bytes.")));
     }
     let topic = resources::topic(context, &test.arn).await?;
     let listing = page(context.backend, topic, test.next_token).await?;
-    let message = Published {
-        attributes: &attributes,
-        body: test.body.as_bytes(),
-    };
+    let message = Published { attributes: &attributes, body: test.body.as_bytes() };
     let (mut results, mut next_token) = (Vec::<FilterResult>::new(), listing.next_token);
     for subscription in listing.subscriptions {
         if results.len() * bytes >= WORK_BYTES_MAX {
@@ -53,27 +46,19 @@ pub(crate) async fn test_filters(
         });
         tokio::task::yield_now().await;
     }
-    Ok(FilterResults {
-        results,
-        next_token,
-    })
+    Ok(FilterResults { results, next_token })
 }
 
 /// Why a subscription's policy matches a message, or why it does not.
 fn judge(subscription: &Subscription, message: &Published<'_>) -> Result<&'static str, String> {
-    let Some((text, scope)) = subscription
-        .filter
-        .as_ref()
-        .zip(subscription.filter_scope.as_ref())
+    let Some((text, scope)) = subscription.filter.as_ref().zip(subscription.filter_scope.as_ref())
     else {
         return Ok("The subscription has no filter policy.");
     };
     let policy = FilterPolicy::parse(text, scope.parse().unwrap_or_default());
     let policy = policy.map_err(|error| error.to_string())?;
     let unmatched = |policy: &FilterPolicy| Matcher::new([((), policy)]).filter(message).unmatched;
-    let keys = policy
-        .failed_keys(|part| unmatched(part).is_empty())
-        .join("\", \"");
+    let keys = policy.failed_keys(|part| unmatched(part).is_empty()).join("\", \"");
     Err(match unmatched(&policy).into_keys().next() {
         None => return Ok("The filter policy matches."),
         Some(Unmatched::InvalidBody) => "The body is not a JSON object.".to_owned(),

@@ -83,49 +83,26 @@ async fn gather(
     after: Option<SubscriptionId>,
 ) -> Vec<Option<Listing>> {
     let groups: Vec<u64> = topics.iter().map(|topic| topic.partition(0).group.0).collect();
-    let question = ListSubscriptions {
-        groups,
-        after: after.map(|id| id.0),
-    };
+    let question = ListSubscriptions { groups, after: after.map(|id| id.0) };
     let mut answers = nodes::ask_all(backend, &question).await;
     let newest = (0..topics.len()).map(|at| {
-        let listings = answers
-            .values_mut()
-            .filter_map(|answer| answer.get_mut(at)?.take());
+        let listings = answers.values_mut().filter_map(|answer| answer.get_mut(at)?.take());
         listings.max_by_key(|listing| listing.applied)
     });
     let mut listings: Vec<_> = newest.collect();
-    let ids = listings
-        .iter()
-        .zip(question.groups)
-        .filter_map(|(listing, group)| {
-            Some((
-                group,
-                listing
-                    .as_ref()?
-                    .subscriptions
-                    .iter()
-                    .map(|one| token_after(&one.arn))
-                    .collect(),
-            ))
-        });
+    let ids = listings.iter().zip(question.groups).filter_map(|(listing, group)| {
+        Some((
+            group,
+            listing.as_ref()?.subscriptions.iter().map(|one| token_after(&one.arn)).collect(),
+        ))
+    });
     let question = CountDeliveries(ids.collect());
     // Only nodes that answered are asked, so a dead one delays the call once.
     let asked = answers.keys().map(|node| nodes::ask(backend, *node, &question));
     let counts = futures::future::join_all(asked).await;
-    let all = listings
-        .iter_mut()
-        .flatten()
-        .flat_map(|listing| &mut listing.subscriptions);
+    let all = listings.iter_mut().flatten().flat_map(|listing| &mut listing.subscriptions);
     for (at, subscription) in all.enumerate() {
-        add(
-            subscription,
-            counts
-                .iter()
-                .flatten()
-                .filter_map(|counts| counts.get(at))
-                .collect(),
-        );
+        add(subscription, counts.iter().flatten().filter_map(|counts| counts.get(at)).collect());
     }
     listings
 }
@@ -184,9 +161,7 @@ impl ListSubscriptions {
                 let applied = *group.replica().applied().borrow();
                 group.replica().read(|machine| {
                     let topic = machine.as_topic()?;
-                    let all = topic
-                        .subscriptions()
-                        .map(|one| (one.clone(), topic.backlog_of(one)));
+                    let all = topic.subscriptions().map(|one| (one.clone(), topic.backlog_of(one)));
                     Some((applied, all.collect()))
                 })?
             }
@@ -199,10 +174,7 @@ impl ListSubscriptions {
         all.retain(|(one, _)| !one.ended && self.after.is_none_or(|after| one.id[..] > after[..]));
         all.sort_unstable_by(|a, b| a.0.id.cmp(&b.0.id));
         let arn = Arn::new("sns", &key.region, &key.account, &key.name).to_string();
-        let mut listing = Listing {
-            applied,
-            ..Listing::default()
-        };
+        let mut listing = Listing { applied, ..Listing::default() };
         for (stored, backlog) in all {
             if listing.subscriptions.len() >= PAGE_MAX || listing.bytes >= PAGE_BYTES_MAX {
                 listing.next_token =
@@ -210,9 +182,7 @@ impl ListSubscriptions {
                 break;
             }
             listing.bytes += stored.encoded_len() + arn.len();
-            listing
-                .subscriptions
-                .push(shown(&admin.backend, &arn, &stored, backlog));
+            listing.subscriptions.push(shown(&admin.backend, &arn, &stored, backlog));
         }
         Some(listing)
     }
@@ -236,15 +206,10 @@ impl Question for CountDeliveries {
                 let key = key_of(backend, GroupId(*topic))
                     .unwrap_or_default()
                     .with_type(ResourceType::Deliveries);
-                let queue = backend
-                    .catalog
-                    .read(|c| c.resource(&key)?.partitions.first().copied());
+                let queue = backend.catalog.read(|c| c.resource(&key)?.partitions.first().copied());
                 ids.iter().map(move |id| {
                     let counts = SubscriptionId::parse(id).and_then(|id| sns.counts_of(id));
-                    (
-                        counts,
-                        queue.and_then(|queue| queued(backend, GroupId(queue), id)),
-                    )
+                    (counts, queue.and_then(|queue| queued(backend, GroupId(queue), id)))
                 })
             });
             counted.collect()
@@ -254,9 +219,7 @@ impl Question for CountDeliveries {
 
 fn queued(backend: &Backend, queue: GroupId, id: &str) -> Option<u64> {
     match backend.groups.get(queue).filter(|group| group.leadership().leads) {
-        Some(group) => group
-            .replica()
-            .read(|machine| machine.as_queue()?.tenant_count(id)),
+        Some(group) => group.replica().read(|machine| machine.as_queue()?.tenant_count(id)),
         None => (backend.groups.parked_messages(queue)?.count == 0).then_some(0),
     }
 }

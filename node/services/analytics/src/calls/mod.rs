@@ -22,10 +22,7 @@ pub(crate) async fn start_application(
         if before.lifecycle.status() != ApplicationStatus::Ready || version.code.is_none() {
             None
         } else if credentials::assume(backend, &before, &version.role).is_none() {
-            Some(format!(
-                "{} is missing or does not trust {PRINCIPAL}.",
-                version.role
-            ))
+            Some(format!("{} is missing or does not trust {PRINCIPAL}.", version.role))
         } else {
             node_iam::prepare_sessions(context).await?;
             runners::obstacle(backend, &before).await?
@@ -33,13 +30,9 @@ pub(crate) async fn start_application(
     // An error passes through `change`, which knows whether an earlier attempt succeeded.
     let started = store::change(context, name, |application| {
         application.start(input.run_configuration.as_ref(), store::now_ms(backend)?)?;
-        obstacle
-            .clone()
-            .map_or(Ok(()), |why| Err(ApiError::new(&specs::INVALID_REQUEST, why)))
+        obstacle.clone().map_or(Ok(()), |why| Err(ApiError::new(&specs::INVALID_REQUEST, why)))
     });
-    Ok(StartApplicationOutput {
-        operation_id: started.await?.lifecycle.last_operation_id(),
-    })
+    Ok(StartApplicationOutput { operation_id: started.await?.lifecycle.last_operation_id() })
 }
 
 pub(crate) async fn stop_application(
@@ -47,15 +40,12 @@ pub(crate) async fn stop_application(
     input: StopApplicationInput,
 ) -> Result<StopApplicationOutput> {
     let now_ms = store::now_ms(context.backend)?;
-    let stopped = store::change(context, &input.application_name, |application| {
-        match input.force {
+    let stopped =
+        store::change(context, &input.application_name, |application| match input.force {
             Some(true) => application.force_stop(now_ms),
             _ => application.stop(now_ms),
-        }
-    });
-    Ok(StopApplicationOutput {
-        operation_id: stopped.await?.lifecycle.last_operation_id(),
-    })
+        });
+    Ok(StopApplicationOutput { operation_id: stopped.await?.lifecycle.last_operation_id() })
 }
 
 pub(crate) async fn rollback_application(
@@ -80,11 +70,7 @@ pub(crate) async fn delete_application(
     let (backend, name) = (context.backend, &input.application_name);
     let now_ms = store::now_ms(backend)?;
     let created_ms = input.create_timestamp.as_millis();
-    match store::change(context, name, |application| {
-        application.delete(created_ms, now_ms)
-    })
-    .await
-    {
+    match store::change(context, name, |application| application.delete(created_ms, now_ms)).await {
         // An earlier attempt may have deleted it.
         Err(error)
             if context.may_be_retry() && error.message() == store::missing(name).message() => {}
@@ -107,10 +93,7 @@ pub(crate) async fn create_application_presigned_url(
     input: CreateApplicationPresignedUrlInput,
 ) -> Result<CreateApplicationPresignedUrlOutput> {
     let application = store::current(context, &input.application_name).await?;
-    ensure(
-        input.url_type == UrlType::FlinkDashboardUrl,
-        "Only FLINK_DASHBOARD_URL is supported.",
-    )?;
+    ensure(input.url_type == UrlType::FlinkDashboardUrl, "Only FLINK_DASHBOARD_URL is supported.")?;
     ensure(
         input.session_expiration_duration_in_seconds.is_none(),
         "SessionExpirationDurationInSeconds is not supported: the URL is not signed.",
@@ -118,7 +101,5 @@ pub(crate) async fn create_application_presigned_url(
     let url = runners::dashboard(context.backend, &application).await?;
     let url = url
         .ok_or_else(|| in_use("The application has no dashboard, because Flink is not running."))?;
-    Ok(CreateApplicationPresignedUrlOutput {
-        authorized_url: Some(url),
-    })
+    Ok(CreateApplicationPresignedUrlOutput { authorized_url: Some(url) })
 }

@@ -22,9 +22,7 @@ pub(crate) async fn describe_application_operation(
     });
     let failure = found.error.clone().map(|error| OperationFailureDetails {
         rollback_operation_id: life.rollback_of(found).map(Operation::id),
-        error_info: Some(ErrorInfo {
-            error_string: Some(error),
-        }),
+        error_info: Some(ErrorInfo { error_string: Some(error) }),
     });
     Ok(DescribeApplicationOperationOutput {
         application_operation_info_details: Some(ApplicationOperationInfoDetails {
@@ -51,10 +49,7 @@ pub(crate) async fn list_application_operations(
     });
     let all = wanted.map(|operation| (operation.number, summary(operation)));
     let (page, next_token) = store::page(context, name, input.next_token, input.limit, all)?;
-    Ok(ListApplicationOperationsOutput {
-        application_operation_info_list: Some(page),
-        next_token,
-    })
+    Ok(ListApplicationOperationsOutput { application_operation_info_list: Some(page), next_token })
 }
 
 fn summary(operation: &Operation) -> ApplicationOperationInfo {

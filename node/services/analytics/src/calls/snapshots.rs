@@ -22,9 +22,7 @@ pub(crate) async fn delete_application_snapshot(
 ) -> Result<DeleteApplicationSnapshotOutput> {
     let created_ms = input.snapshot_creation_timestamp.as_millis();
     let deleted = store::change(context, &input.application_name, |application| {
-        application
-            .lifecycle
-            .delete_snapshot(&input.snapshot_name, created_ms)
+        application.lifecycle.delete_snapshot(&input.snapshot_name, created_ms)
     });
     deleted.await.map(|_| DeleteApplicationSnapshotOutput {})
 }
@@ -47,10 +45,7 @@ pub(crate) async fn list_application_snapshots(
     let all = application.lifecycle.snapshots.iter().rev();
     let all = all.map(|snapshot| (snapshot.number, details(snapshot)));
     let (page, next_token) = store::page(context, name, input.next_token, input.limit, all)?;
-    Ok(ListApplicationSnapshotsOutput {
-        snapshot_summaries: Some(page),
-        next_token,
-    })
+    Ok(ListApplicationSnapshotsOutput { snapshot_summaries: Some(page), next_token })
 }
 
 fn details(snapshot: &Snapshot) -> SnapshotDetails {

@@ -87,14 +87,9 @@ pub(crate) async fn delete_application_cloud_watch_logging_option(
 }
 
 async fn create(context: &Context<'_>, input: CreateApplicationInput) -> Result<Application> {
-    let (backend, key) = (
-        context.backend,
-        store::key(&context.call.caller, &input.application_name),
-    );
-    ensure(
-        input.application_mode != Some(ApplicationMode::Interactive),
-        settings::NO_ZEPPELIN,
-    )?;
+    let (backend, key) =
+        (context.backend, store::key(&context.call.caller, &input.application_name));
+    ensure(input.application_mode != Some(ApplicationMode::Interactive), settings::NO_ZEPPELIN)?;
     let tags = tags::check(&input.tags.unwrap_or_default())?;
     let call = hex::encode(&context.invocation);
     let exists = || in_use(format!("Application {} already exists.", key.name));
@@ -127,11 +122,7 @@ async fn create(context: &Context<'_>, input: CreateApplicationInput) -> Result<
     let command = CreateResource {
         key: Some(key.clone()),
         tags,
-        complete: application
-            .attributes()
-            .into_iter()
-            .chain(given.clone())
-            .collect(),
+        complete: application.attributes().into_iter().chain(given.clone()).collect(),
         given,
         ..CreateResource::default()
     };
@@ -182,10 +173,7 @@ impl Update<'_> {
         )?;
         let mut next = before.current().clone();
         if self.version.is_some_and(|id| id != next.id)
-            || self
-                .token
-                .as_ref()
-                .is_some_and(|token| *token != before.conditional_token())
+            || self.token.as_ref().is_some_and(|token| *token != before.conditional_token())
         {
             return Err(outdated(before));
         }
@@ -219,13 +207,8 @@ async fn discard(backend: &Backend, key: &ResourceKey, version: &Version) {
 }
 
 fn add_option(version: &mut Version, option: &CloudWatchLoggingOption) -> Result<()> {
-    ensure(
-        version.log_streams.is_empty(),
-        "An application has at most one logging option.",
-    )?;
-    version
-        .log_streams
-        .insert(format!("{}.1", version.id), option.log_stream_arn.clone());
+    ensure(version.log_streams.is_empty(), "An application has at most one logging option.")?;
+    version.log_streams.insert(format!("{}.1", version.id), option.log_stream_arn.clone());
     Ok(())
 }
 
@@ -247,16 +230,12 @@ fn no_option() -> ApiError {
 
 fn outdated(application: &Application) -> ApiError {
     let id = application.current().id;
-    concurrent(format!(
-        "The application has changed. Its current version is {id}."
-    ))
+    concurrent(format!("The application has changed. Its current version is {id}."))
 }
 
 /// A session of a role, on behalf of an application.
 pub(crate) fn assume(backend: &Backend, key: &ResourceKey, arn: &str) -> Result<Requester> {
-    let Backend {
-        access, catalog, ..
-    } = backend;
+    let Backend { access, catalog, .. } = backend;
     let role = node_iam::service_session(access, catalog, PRINCIPAL, &record::arn(key), arn);
     // Terraform retries when it sees the first sentence.
     role.ok_or_else(|| {

@@ -22,18 +22,9 @@ pub(super) fn apply(
     version: &mut Version,
     update: ApplicationConfigurationUpdate,
 ) -> Result<Option<Source>> {
-    ensure(
-        update.sql_application_configuration_update.is_none(),
-        SQL_DISCONTINUED,
-    )?;
-    ensure(
-        update.zeppelin_application_configuration_update.is_none(),
-        NO_ZEPPELIN,
-    )?;
-    ensure(
-        update.vpc_configuration_updates.is_none_or(|all| all.is_empty()),
-        NO_VPCS,
-    )?;
+    ensure(update.sql_application_configuration_update.is_none(), SQL_DISCONTINUED)?;
+    ensure(update.zeppelin_application_configuration_update.is_none(), NO_ZEPPELIN)?;
+    ensure(update.vpc_configuration_updates.is_none_or(|all| all.is_empty()), NO_VPCS)?;
     if let Some(new) = update.application_encryption_configuration_update {
         let is_default = new.key_type_update == KeyType::AwsOwnedKey && new.key_id_update.is_none();
         ensure(is_default, "Customer managed keys are not supported.")?;
@@ -49,9 +40,7 @@ pub(super) fn apply(
     if let Some(new) = update.environment_property_updates {
         version.properties.clear();
         for group in new.property_groups {
-            let earlier = version
-                .properties
-                .insert(group.property_group_id, group.property_map);
+            let earlier = version.properties.insert(group.property_group_id, group.property_map);
             ensure(earlier.is_none(), "Each PropertyGroupId must be unique.")?;
         }
     }
@@ -69,9 +58,7 @@ pub(super) fn check(key: &ResourceKey, version: &Version) -> Result<()> {
         "FLINK-1_20" => ensure(version.is_sql != Some(true), "SQL scripts need FLINK-2_3."),
         "SQL-1_0" => Err(invalid(SQL_DISCONTINUED)),
         other if other.starts_with("ZEPPELIN") => Err(invalid(NO_ZEPPELIN)),
-        _ => Err(invalid(
-            "This runtime is not supported. Use FLINK-2_3 or FLINK-1_20.",
-        )),
+        _ => Err(invalid("This runtime is not supported. Use FLINK-2_3 or FLINK-1_20.")),
     }?;
     let role = Arn::parse(&version.role).filter(|arn| arn.service == "iam");
     ensure(
@@ -88,29 +75,19 @@ pub(super) fn check(key: &ResourceKey, version: &Version) -> Result<()> {
         format!("The runtime properties exceed {PROPERTIES_BYTES_MAX} bytes."),
     )?;
     let interval_ms = version.checkpoints.unwrap_or_default().interval_ms;
-    ensure(
-        interval_ms >= 10,
-        "Flink needs a CheckpointInterval of at least 10.",
-    )?;
+    ensure(interval_ms >= 10, "Flink needs a CheckpointInterval of at least 10.")?;
     let parallelism = version.parallelism.unwrap_or_default();
-    ensure(
-        parallelism.slots <= SLOTS_MAX,
-        format!("ParallelismPerKPU is at most {SLOTS_MAX}."),
-    )?;
+    ensure(parallelism.slots <= SLOTS_MAX, format!("ParallelismPerKPU is at most {SLOTS_MAX}."))?;
     ensure(
         parallelism.tasks <= TASK_MANAGERS_MAX * parallelism.slots,
         format!("Parallelism is at most {TASK_MANAGERS_MAX} times ParallelismPerKPU."),
     )?;
     let prefix = Arn::new("logs", &key.region, &key.account, "log-group:").to_string();
     let is_name = |name: &str| (1..=512).contains(&name.len()) && !name.contains([':', '*']);
-    let has_names = version
-        .log_stream()
-        .is_some_and(|(group, stream)| is_name(group) && is_name(stream));
+    let has_names =
+        version.log_stream().is_some_and(|(group, stream)| is_name(group) && is_name(stream));
     ensure(
-        version
-            .log_streams
-            .values()
-            .all(|arn| has_names && arn.starts_with(&prefix)),
+        version.log_streams.values().all(|arn| has_names && arn.starts_with(&prefix)),
         format!("LogStreamARN must have the form {prefix}GROUP:log-stream:STREAM."),
     )
 }
@@ -135,10 +112,7 @@ fn apply_flink(version: &mut Version, update: FlinkApplicationConfigurationUpdat
             "Only the MetricsLevel APPLICATION is supported. Flink's dashboard shows the others.",
         )?;
         customise(&mut version.monitoring, new.configuration_type_update, |to| {
-            set(
-                &mut to.log_level,
-                new.log_level_update.map(|level| level.to_string()),
-            );
+            set(&mut to.log_level, new.log_level_update.map(|level| level.to_string()));
         })?;
     }
     if let Some(new) = update.parallelism_configuration_update {
@@ -223,9 +197,7 @@ pub(super) fn as_update(given: ApplicationConfiguration) -> ApplicationConfigura
     });
     let properties = given
         .environment_properties
-        .map(|given| EnvironmentPropertyUpdates {
-            property_groups: given.property_groups,
-        });
+        .map(|given| EnvironmentPropertyUpdates { property_groups: given.property_groups });
     ApplicationConfigurationUpdate {
         sql_application_configuration_update: given
             .sql_application_configuration

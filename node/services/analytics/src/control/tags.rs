@@ -40,10 +40,7 @@ pub(crate) async fn list_tags_for_resource(
     input: ListTagsForResourceInput,
 ) -> Result<ListTagsForResourceOutput> {
     let application = store::current(context, name_in(context, &input.resource_arn)?).await?;
-    let tag = |(key, value)| Tag {
-        key,
-        value: Some(value),
-    };
+    let tag = |(key, value)| Tag { key, value: Some(value) };
     let tags = Some(application.record.tags.clone().into_iter().map(tag).collect());
     Ok(ListTagsForResourceOutput { tags })
 }
@@ -56,17 +53,14 @@ pub(crate) fn name_in<'a>(request: &Request<'_>, arn: &'a str) -> Result<&'a str
 }
 
 pub(crate) fn pairs(tags: &[Tag]) -> impl Iterator<Item = (&String, &str)> {
-    tags.iter()
-        .map(|tag| (&tag.key, tag.value.as_deref().unwrap_or_default()))
+    tags.iter().map(|tag| (&tag.key, tag.value.as_deref().unwrap_or_default()))
 }
 
 pub(super) fn check(given: &[Tag]) -> Result<Tags> {
     const RULES: Pass = &[
         (Rule::CountMax(TAGS_MAX as usize), |_| too_many()),
         (Rule::DistinctKeys, |_| invalid("Tag keys must be unique.")),
-        (Rule::NoReservedPrefixInAnyCase, |_| {
-            invalid("The prefix aws: is reserved.")
-        }),
+        (Rule::NoReservedPrefixInAnyCase, |_| invalid("The prefix aws: is reserved.")),
     ];
     let given = pairs(given).map(|(key, value)| (key.clone(), value.to_owned()));
     tags::check(&[RULES], given, "")

@@ -55,18 +55,13 @@ async fn sample_stream(
     position: Option<InputStartingPosition>,
 ) -> Result<Vec<String>> {
     let unknown = || invalid(format!("{text} is not a Kinesis stream that the role may read."));
-    let arn = Arn::parse(text)
-        .filter(|arn| arn.service == "kinesis")
-        .ok_or_else(unknown)?;
+    let arn = Arn::parse(text).filter(|arn| arn.service == "kinesis").ok_or_else(unknown)?;
     let name = arn.resource.strip_prefix("stream/").ok_or_else(unknown)?;
     let stream = backend.catalog.resource_at::<node_kinesis::Stream>(arn, name);
     let target = node_kinesis::target(&backend.catalog, arn);
     let (stream, target) = stream.zip(target).ok_or_else(unknown)?;
     for action in ["kinesis:GetShardIterator", "kinesis:GetRecords"] {
-        backend
-            .access
-            .check(role, action, &target, &Keys::default())
-            .map_err(|_| unknown())?;
+        backend.access.check(role, action, &target, &Keys::default()).map_err(|_| unknown())?;
     }
     let since_ms = match position {
         None | Some(InputStartingPosition::TrimHorizon) => 0,
@@ -89,10 +84,7 @@ async fn sample_stream(
             let mut sample = Vec::new();
             for mut record in read.records {
                 if record.is_envelope {
-                    opener
-                        .open(&mut record.data)
-                        .await
-                        .map_err(|it| invalid(it.to_string()))?;
+                    opener.open(&mut record.data).await.map_err(|it| invalid(it.to_string()))?;
                 }
                 sample.extend(start_of(&record.data));
             }
@@ -110,16 +102,9 @@ async fn sample_stream(
 async fn sample_object(
     context: &Context<'_>,
     role: &Requester,
-    S3Configuration {
-        bucket_arn,
-        file_key,
-    }: S3Configuration,
+    S3Configuration { bucket_arn, file_key }: S3Configuration,
 ) -> Result<Vec<String>> {
-    let object = S3Object {
-        bucket_arn,
-        key: file_key,
-        version: None,
-    };
+    let object = S3Object { bucket_arn, key: file_key, version: None };
     let mut pieces = code::open(context, role, &object).await?.1.into_stream();
     let mut data = Vec::new();
     while data.len() <= SAMPLE_BYTES
@@ -135,10 +120,5 @@ fn start_of(mut data: &[u8]) -> Option<String> {
     if let Some(start) = data.get(..=SAMPLE_BYTES) {
         data = &start[..=start.iter().rposition(|byte| b"\n}".contains(byte))?];
     }
-    Some(
-        str::from_utf8(data)
-            .ok()?
-            .trim_start_matches('\u{feff}')
-            .to_owned(),
-    )
+    Some(str::from_utf8(data).ok()?.trim_start_matches('\u{feff}').to_owned())
 }

@@ -15,9 +15,7 @@ const PATH_BYTES_MAX: usize = 256;
 type Table = (RecordFormat, Vec<(String, Option<String>)>, Vec<Vec<Value>>);
 
 pub(super) fn infer(sample: Vec<String>) -> Option<DiscoverInputSchemaOutput> {
-    let is_json = sample
-        .iter()
-        .any(|text| text.trim_start().starts_with(['{', '[']));
+    let is_json = sample.iter().any(|text| text.trim_start().starts_with(['{', '[']));
     let (record_format, columns, rows) = if is_json { json(&sample) } else { csv(&sample) }?;
     let mut taken = BTreeSet::new();
     let columns = columns.into_iter().enumerate().map(|(n, (name, mapping))| {
@@ -26,11 +24,7 @@ pub(super) fn infer(sample: Vec<String>) -> Option<DiscoverInputSchemaOutput> {
             name += &format!("_{n}");
         }
         let values = rows.iter().map(|row| &row[n]).filter(|value| !value.is_null());
-        RecordColumn {
-            name,
-            mapping,
-            sql_type: sql_type(&Vec::from_iter(values)),
-        }
+        RecordColumn { name, mapping, sql_type: sql_type(&Vec::from_iter(values)) }
     });
     Some(DiscoverInputSchemaOutput {
         input_schema: Some(SourceSchema {
@@ -52,23 +46,15 @@ fn json(sample: &[String]) -> Option<Table> {
     let paths = BTreeSet::from_iter(objects.iter().flat_map(BTreeMap::keys));
     let column = |path: &&String| {
         let name = path.rsplit('.').next().unwrap_or_default();
-        (
-            name.trim_matches(['[', '\'', ']']).to_owned(),
-            Some(path.to_string()),
-        )
+        (name.trim_matches(['[', '\'', ']']).to_owned(), Some(path.to_string()))
     };
     let rows = objects.iter().map(|object| {
-        paths
-            .iter()
-            .map(|path| object.get(*path).cloned().unwrap_or_default())
-            .collect()
+        paths.iter().map(|path| object.get(*path).cloned().unwrap_or_default()).collect()
     });
     let format = RecordFormat {
         record_format_type: RecordFormatType::Json,
         mapping_parameters: Some(MappingParameters {
-            json_mapping_parameters: Some(JsonMappingParameters {
-                record_row_path: "$".into(),
-            }),
+            json_mapping_parameters: Some(JsonMappingParameters { record_row_path: "$".into() }),
             csv_mapping_parameters: None,
         }),
     };
@@ -134,17 +120,11 @@ fn sql_type(values: &[&Value]) -> String {
     let all = |test: fn(&Value) -> bool| !values.is_empty() && values.iter().all(|it| test(it));
     let types = [
         ("BOOLEAN", all(Value::is_boolean)),
-        (
-            "INTEGER",
-            all(|it| it.as_i64().is_some_and(|it| i32::try_from(it).is_ok())),
-        ),
+        ("INTEGER", all(|it| it.as_i64().is_some_and(|it| i32::try_from(it).is_ok()))),
         ("BIGINT", all(Value::is_i64)),
         ("DOUBLE", all(Value::is_number)),
     ];
-    let longest = values
-        .iter()
-        .map(|it| text(it).chars().count())
-        .fold(4, usize::max);
+    let longest = values.iter().map(|it| text(it).chars().count()).fold(4, usize::max);
     match types.into_iter().find(|(_, fits)| *fits) {
         Some((name, _)) => name.to_owned(),
         None => format!("VARCHAR({})", longest.next_power_of_two()),

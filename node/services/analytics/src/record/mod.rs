@@ -182,9 +182,7 @@ impl Application {
     }
 
     fn files(&self) -> impl Iterator<Item = &runner::Code> {
-        self.versions
-            .values()
-            .filter_map(|version| Some(&version.code.as_ref()?.file))
+        self.versions.values().filter_map(|version| Some(&version.code.as_ref()?.file))
     }
 }
 
@@ -216,29 +214,19 @@ impl Version {
 
 impl Default for Checkpoints {
     fn default() -> Checkpoints {
-        Checkpoints {
-            enabled: true,
-            interval_ms: 60_000,
-            pause_ms: 5_000,
-        }
+        Checkpoints { enabled: true, interval_ms: 60_000, pause_ms: 5_000 }
     }
 }
 
 impl Default for Monitoring {
     fn default() -> Monitoring {
-        Monitoring {
-            log_level: "INFO".into(),
-        }
+        Monitoring { log_level: "INFO".into() }
     }
 }
 
 impl Default for Parallelism {
     fn default() -> Parallelism {
-        Parallelism {
-            tasks: 1,
-            slots: 1,
-            auto_scaling: false,
-        }
+        Parallelism { tasks: 1, slots: 1, auto_scaling: false }
     }
 }
 

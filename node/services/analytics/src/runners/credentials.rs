@@ -28,10 +28,7 @@ impl Sessions {
         now_ms: u64,
     ) -> Option<Credentials> {
         let role_arn = &application.running_version().role;
-        let role_id = assume(backend, application, role_arn)?
-            .identity
-            .principal
-            .user_id();
+        let role_id = assume(backend, application, role_arn)?.identity.principal.user_id();
         let (mut all, key) = (self.0.lock(), (application.id.clone(), role_id));
         if let Some(known) = all.get(&key).filter(|known| is_fresh(known, now_ms)) {
             return Some(known.clone());
@@ -43,28 +40,15 @@ impl Sessions {
             keys: vec![(APPLICATION_ID.to_owned(), application.id.clone())],
             lifetime: Duration::from_millis(LIFETIME_MS),
         };
-        let (
-            node_iam::Issued {
-                access_key_id,
-                secret,
-                token,
-            },
-            _,
-        ) = session.issue(backend)?;
-        let credentials = Credentials {
-            access_key_id,
-            secret,
-            token,
-            expires_ms: now_ms + LIFETIME_MS,
-        };
+        let (node_iam::Issued { access_key_id, secret, token }, _) = session.issue(backend)?;
+        let credentials =
+            Credentials { access_key_id, secret, token, expires_ms: now_ms + LIFETIME_MS };
         all.insert(key, credentials.clone());
         Some(credentials)
     }
 
     pub(super) fn expire(&self, now_ms: u64) {
-        self.0
-            .lock()
-            .retain(|_, credentials| is_fresh(credentials, now_ms));
+        self.0.lock().retain(|_, credentials| is_fresh(credentials, now_ms));
     }
 }
 

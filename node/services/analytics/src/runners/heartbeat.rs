@@ -32,22 +32,15 @@ impl Leader {
         let chosen = self.with_roster(|roster| {
             (roster.term == lease.term).then(|| choose(roster, &all, &beat))
         })??;
-        let served = chosen
-            .into_iter()
-            .map(|one| self.serve(one, &beat, &lease, now_ms));
+        let served = chosen.into_iter().map(|one| self.serve(one, &beat, &lease, now_ms));
         let served: Option<Vec<_>> = join_all(Vec::from_iter(served)).await.into_iter().collect();
         let assignments = served?.into_iter().flatten().collect();
         if !remove.is_empty() {
-            let (mark, known) = (
-                cluster_mark(backend),
-                BTreeSet::from_iter(all.iter().map(|one| &one.id)),
-            );
+            let (mark, known) =
+                (cluster_mark(backend), BTreeSet::from_iter(all.iter().map(|one| &one.id)));
             remove.retain(|id| id.starts_with(&mark) && !known.contains(id));
         }
-        Some(Ok(Assignments {
-            assignments,
-            remove,
-        }))
+        Some(Ok(Assignments { assignments, remove }))
     }
 
     /// Applies a report and writes the lease. Returns the assignment, if the runner has one now.
@@ -98,23 +91,14 @@ fn choose<'a>(
     all: &'a [Arc<View<Application>>],
     beat: &Heartbeat,
 ) -> Vec<&'a View<Application>> {
-    let busy = all
-        .iter()
-        .map(Arc::as_ref)
-        .filter(|one| one.lifecycle.needs_runner());
+    let busy = all.iter().map(Arc::as_ref).filter(|one| one.lifecycle.needs_runner());
     let (mut chosen, others): (Vec<_>, Vec<_>) = busy.partition(|one| holds(beat, one));
     let mut running = chosen.iter().filter(|one| one.lifecycle.needs_flink()).count();
-    for application in others
-        .into_iter()
-        .filter(|one| !beat.leaving && roster.is_free(one))
-    {
+    for application in others.into_iter().filter(|one| !beat.leaving && roster.is_free(one)) {
         let life = &application.lifecycle;
         let can_run = running < beat.capacity as usize
             && beat.runtimes.contains(&application.running_version().runtime);
-        let has_state = life
-            .storage
-            .as_ref()
-            .map_or(life.needs_flink(), |id| *id == beat.storage);
+        let has_state = life.storage.as_ref().map_or(life.needs_flink(), |id| *id == beat.storage);
         if has_state && (can_run || !life.needs_flink()) {
             running += usize::from(life.needs_flink());
             chosen.push(application);
@@ -124,9 +108,5 @@ fn choose<'a>(
 }
 
 fn holds(beat: &Heartbeat, application: &Application) -> bool {
-    application
-        .lifecycle
-        .lease
-        .as_ref()
-        .is_some_and(|lease| lease.runner == beat.runner)
+    application.lifecycle.lease.as_ref().is_some_and(|lease| lease.runner == beat.runner)
 }

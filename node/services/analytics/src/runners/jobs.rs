@@ -35,16 +35,11 @@ pub(crate) async fn read_application_code(
 ) -> Result<CodePart> {
     let application = find(context, &input.application).await?;
     let part = code::read(context.backend, &application.key, &input.id, input.offset).await?;
-    Ok(CodePart {
-        data: BASE64_STANDARD.encode(part),
-    })
+    Ok(CodePart { data: BASE64_STANDARD.encode(part) })
 }
 
 pub(crate) async fn put_application_logs(context: &Context<'_>, logs: Logs) -> Result<Value> {
-    ensure(
-        logs.lines.len() <= LINES_MAX,
-        format!("A batch has at most {LINES_MAX} lines."),
-    )?;
+    ensure(logs.lines.len() <= LINES_MAX, format!("A batch has at most {LINES_MAX} lines."))?;
     let application = find(context, &logs.application).await?;
     let own_group = format!("/aws/kinesis-analytics/{}", application.key.name);
     let configured = application.running_version().log_stream();
@@ -71,22 +66,10 @@ async fn find(
 ) -> Result<Arc<View<Application>>> {
     context.catch_up().await?;
     let found = context.backend.catalog.resource_here::<Application>(&key(wanted));
-    found
-        .filter(|found| found.id == wanted.id)
-        .ok_or_else(|| store::missing(&wanted.name))
+    found.filter(|found| found.id == wanted.id).ok_or_else(|| store::missing(&wanted.name))
 }
 
 fn key(application: &runner::Application) -> ResourceKey {
-    let runner::Application {
-        account,
-        region,
-        name,
-        ..
-    } = application.clone();
-    ResourceKey {
-        resource_type: ResourceType::Application.into(),
-        account,
-        region,
-        name,
-    }
+    let runner::Application { account, region, name, .. } = application.clone();
+    ResourceKey { resource_type: ResourceType::Application.into(), account, region, name }
 }

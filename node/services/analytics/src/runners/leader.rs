@@ -55,9 +55,7 @@ impl Leader {
             })?,
             Question::Dashboard { id } => {
                 let all = self.applications();
-                let held = all
-                    .iter()
-                    .find(|one| one.id == id && one.lifecycle.lease.is_some());
+                let held = all.iter().find(|one| one.id == id && one.lifecycle.lease.is_some());
                 self.with_roster(|roster| match held.map(|held| roster.report(held)) {
                     Some(None) if !roster.is_complete() => None,
                     report => {

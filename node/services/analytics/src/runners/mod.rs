@@ -44,17 +44,9 @@ const RETRY_PAUSE: Duration = Duration::from_millis(100);
 #[derive(Serialize, Deserialize)]
 enum Question {
     Heartbeat(Heartbeat),
-    Obstacle {
-        runtime: String,
-        storage: Option<String>,
-    },
-    Dashboard {
-        id: String,
-    },
-    Reports {
-        account: String,
-        region: String,
-    },
+    Obstacle { runtime: String, storage: Option<String> },
+    Dashboard { id: String },
+    Reports { account: String, region: String },
 }
 
 /// A runner sees the settings and credentials of all accounts. So it must be the operator's.
@@ -70,20 +62,13 @@ pub(crate) async fn runner_heartbeat(
     context: &Context<'_>,
     beat: Heartbeat,
 ) -> Result<Assignments> {
-    ensure(
-        (1..=128).contains(&beat.runner.len()),
-        "A runner's id must have 1 to 128 bytes.",
-    )?;
+    ensure((1..=128).contains(&beat.runner.len()), "A runner's id must have 1 to 128 bytes.")?;
     ensure(
         (1..=1_024).contains(&beat.storage.len()),
         "A storage's id must have 1 to 1,024 bytes.",
     )?;
     // A leader of an earlier level does not know the service.
-    if !context
-        .backend
-        .catalog
-        .read(|c| c.may_have(ResourceType::Application))
-    {
+    if !context.backend.catalog.read(|c| c.may_have(ResourceType::Application)) {
         return Err(service_unavailable());
     }
     let answer: std::result::Result<_, String> =
@@ -98,26 +83,14 @@ pub(crate) async fn obstacle(
 ) -> Result<Option<String>> {
     let runtime = application.current().runtime.clone();
     let storage = application.lifecycle.required_storage().cloned();
-    ask(
-        backend,
-        Question::Obstacle { runtime, storage },
-        roster::ROLL_CALL + ASK_TIMEOUT,
-    )
-    .await
+    ask(backend, Question::Obstacle { runtime, storage }, roster::ROLL_CALL + ASK_TIMEOUT).await
 }
 
 pub(crate) async fn dashboard(
     backend: &Backend,
     application: &Application,
 ) -> Result<Option<String>> {
-    ask(
-        backend,
-        Question::Dashboard {
-            id: application.id.clone(),
-        },
-        ASK_TIMEOUT,
-    )
-    .await
+    ask(backend, Question::Dashboard { id: application.id.clone() }, ASK_TIMEOUT).await
 }
 
 /// The latest reports in a key's account and region, by the application's id.
@@ -125,21 +98,14 @@ pub(crate) async fn reports(
     backend: &Backend,
     key: ResourceKey,
 ) -> Result<BTreeMap<String, Report>> {
-    let question = Question::Reports {
-        account: key.account,
-        region: key.region,
-    };
+    let question = Question::Reports { account: key.account, region: key.region };
     ask(backend, question, Duration::from_secs(1)).await
 }
 
 /// An application's id begins with its cluster's mark. So a runner that is pointed at the wrong
 /// cluster is not told to remove its files.
 pub(crate) fn new_id(backend: &Backend) -> String {
-    format!(
-        "{}{:010x}",
-        cluster_mark(backend),
-        backend.env.random.next_u64() >> 24
-    )
+    format!("{}{:010x}", cluster_mark(backend), backend.env.random.next_u64() >> 24)
 }
 
 fn cluster_mark(backend: &Backend) -> String {
@@ -160,26 +126,17 @@ async fn ask<T: DeserializeOwned>(
     let answer = async {
         loop {
             if let Some(leader) = backend.catalog.group().leadership().leader
-                && let Some(answer) = backend
-                    .router
-                    .call_service_at(leader, call.clone(), ASK_TIMEOUT)
-                    .await
+                && let Some(answer) =
+                    backend.router.call_service_at(leader, call.clone(), ASK_TIMEOUT).await
             {
                 return serde_json::from_slice(&answer.head).ok();
             }
             sleep(RETRY_PAUSE).await;
         }
     };
-    timeout(limit, answer)
-        .await
-        .ok()
-        .flatten()
-        .ok_or_else(service_unavailable)
+    timeout(limit, answer).await.ok().flatten().ok_or_else(service_unavailable)
 }
 
 fn message(value: &impl Serialize) -> ServiceMessage {
-    ServiceMessage {
-        head: json(value).into(),
-        ..ServiceMessage::default()
-    }
+    ServiceMessage { head: json(value).into(), ..ServiceMessage::default() }
 }

@@ -30,11 +30,7 @@ struct Runner {
 
 impl Roster {
     pub(super) fn new(term: u64) -> Roster {
-        Roster {
-            term,
-            began: Instant::now(),
-            runners: BTreeMap::new(),
-        }
+        Roster { term, began: Instant::now(), runners: BTreeMap::new() }
     }
 
     /// Notes a heartbeat. Returns the lease that the runner's applications must have.
@@ -50,19 +46,8 @@ impl Roster {
             _ => new_session,
         };
         let (runner, heard) = (beat.runner.clone(), Instant::now());
-        self.runners.insert(
-            runner.clone(),
-            Runner {
-                session,
-                heard,
-                beat,
-            },
-        );
-        Ok(Lease {
-            runner,
-            term: self.term,
-            session,
-        })
+        self.runners.insert(runner.clone(), Runner { session, heard, beat });
+        Ok(Lease { runner, term: self.term, session })
     }
 
     /// Ends the sessions of silent runners.
@@ -100,11 +85,7 @@ impl Roster {
     pub(super) fn report(&self, application: &Application) -> Option<&Report> {
         let life = &application.lifecycle;
         let runner = self.runners.get(&life.lease.as_ref()?.runner)?;
-        runner
-            .beat
-            .reports
-            .get(&application.id)
-            .filter(|report| life.is_current(report))
+        runner.beat.reports.get(&application.id).filter(|report| life.is_current(report))
     }
 
     /// See [`super::obstacle`].
@@ -128,9 +109,5 @@ impl Roster {
 }
 
 fn expiry() -> Duration {
-    if planted(Bug::LeaseCutShort) {
-        LEASE - GRACE
-    } else {
-        LEASE + GRACE
-    }
+    if planted(Bug::LeaseCutShort) { LEASE - GRACE } else { LEASE + GRACE }
 }

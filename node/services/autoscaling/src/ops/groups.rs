@@ -61,10 +61,7 @@ pub(super) async fn update_auto_scaling_group(
     context: &Context<'_>,
     input: UpdateAutoScalingGroupInput,
 ) -> Result<Done> {
-    let (name, keys) = (
-        &input.auto_scaling_group_name,
-        size_keys(input.min_size, input.max_size),
-    );
+    let (name, keys) = (&input.auto_scaling_group_name, size_keys(input.min_size, input.max_size));
     change_with(context, name, &keys, &|group, now| group.configure(&input, now)).await
 }
 

@@ -30,10 +30,7 @@ pub(super) async fn describe_auto_scaling_groups(
     let groups = Choice::of(input.auto_scaling_group_names)?;
     let (auto_scaling_groups, next_token) =
         page(context, groups, input.next_token, input.max_records, entries).await?;
-    Ok(DescribeAutoScalingGroupsOutput {
-        auto_scaling_groups,
-        next_token,
-    })
+    Ok(DescribeAutoScalingGroupsOutput { auto_scaling_groups, next_token })
 }
 
 pub(super) async fn describe_tags(
@@ -46,18 +43,9 @@ pub(super) async fn describe_tags(
         let tags = group.tags.keys().cloned().zip(group.describe_tags());
         Vec::from_iter(tags.filter(|(_, tag)| filters.iter().all(|own| matches(own, tag))))
     };
-    let (tags, next_token) = page(
-        context,
-        Choice::default(),
-        input.next_token,
-        input.max_records,
-        entries,
-    )
-    .await?;
-    Ok(DescribeTagsOutput {
-        tags: Some(tags),
-        next_token,
-    })
+    let (tags, next_token) =
+        page(context, Choice::default(), input.next_token, input.max_records, entries).await?;
+    Ok(DescribeTagsOutput { tags: Some(tags), next_token })
 }
 
 pub(super) async fn describe_policies(
@@ -73,30 +61,21 @@ pub(super) async fn describe_policies(
         });
         Vec::from_iter(chosen.map(|(name, policy)| {
             let own = alarms.get(&policy.arn).into_iter().flatten().cloned();
-            let own = own.map(|(name, arn)| Alarm {
-                alarm_name: Some(name),
-                alarm_arn: Some(arn),
-            });
+            let own = own.map(|(name, arn)| Alarm { alarm_name: Some(name), alarm_arn: Some(arn) });
             (name.clone(), policy.describe(own.collect()))
         }))
     };
     let groups = existing(context, input.auto_scaling_group_name).await?;
     let (policies, next_token) =
         page(context, groups, input.next_token, input.max_records, entries).await?;
-    Ok(DescribePoliciesOutput {
-        scaling_policies: Some(policies),
-        next_token,
-    })
+    Ok(DescribePoliciesOutput { scaling_policies: Some(policies), next_token })
 }
 
 pub(super) async fn describe_scaling_activities(
     context: &Context<'_>,
     input: DescribeScalingActivitiesInput,
 ) -> Result<DescribeScalingActivitiesOutput> {
-    ensure!(
-        input.include_deleted_groups != Some(true),
-        "Deleted groups keep no activities"
-    );
+    ensure!(input.include_deleted_groups != Some(true), "Deleted groups keep no activities");
     filters(input.filters, |_| false)?;
     let ids = Choice::of(input.activity_ids)?;
     // The newest come first, so their keys must be the smallest.
@@ -108,10 +87,7 @@ pub(super) async fn describe_scaling_activities(
     let groups = Choice(Vec::from_iter(input.auto_scaling_group_name));
     let size = input.max_records.or(Some(100));
     let (activities, next_token) = page(context, groups, input.next_token, size, entries).await?;
-    Ok(DescribeScalingActivitiesOutput {
-        activities,
-        next_token,
-    })
+    Ok(DescribeScalingActivitiesOutput { activities, next_token })
 }
 
 pub(super) async fn describe_scheduled_actions(
@@ -131,10 +107,7 @@ pub(super) async fn describe_scheduled_actions(
     let groups = existing(context, input.auto_scaling_group_name).await?;
     let (actions, next_token) =
         page(context, groups, input.next_token, input.max_records, entries).await?;
-    Ok(DescribeScheduledActionsOutput {
-        scheduled_update_group_actions: Some(actions),
-        next_token,
-    })
+    Ok(DescribeScheduledActionsOutput { scheduled_update_group_actions: Some(actions), next_token })
 }
 
 pub(super) async fn describe_notification_configurations(
@@ -142,10 +115,8 @@ pub(super) async fn describe_notification_configurations(
     input: DescribeNotificationConfigurationsInput,
 ) -> Result<DescribeNotificationConfigurationsOutput> {
     let entries = |group: &Group| {
-        let pairs = group
-            .topics
-            .iter()
-            .flat_map(|(topic, kinds)| std::iter::repeat(topic).zip(kinds));
+        let pairs =
+            group.topics.iter().flat_map(|(topic, kinds)| std::iter::repeat(topic).zip(kinds));
         Vec::from_iter(pairs.map(|(topic, kind)| {
             let own = NotificationConfiguration {
                 auto_scaling_group_name: Some(group.name.clone()),
@@ -158,10 +129,7 @@ pub(super) async fn describe_notification_configurations(
     let groups = Choice::of(input.auto_scaling_group_names)?;
     let (notification_configurations, next_token) =
         page(context, groups, input.next_token, input.max_records, entries).await?;
-    Ok(DescribeNotificationConfigurationsOutput {
-        notification_configurations,
-        next_token,
-    })
+    Ok(DescribeNotificationConfigurationsOutput { notification_configurations, next_token })
 }
 
 /// One page of the groups' entries, by group and by the entries' keys, and the next page's token.
@@ -177,10 +145,7 @@ async fn page<T>(
     let start = token.map(|token| list.open(&token)).transpose();
     let start =
         start.map_err(|_| ApiError::new(&specs::INVALID_NEXT_TOKEN, "Invalid NextToken"))?;
-    let start = start
-        .as_ref()
-        .and_then(|own| own.split_once(':'))
-        .unwrap_or_default();
+    let start = start.as_ref().and_then(|own| own.split_once(':')).unwrap_or_default();
     let (mut names, mut page) = (stored::names(&state).await?, Vec::new());
     names.retain(|name| groups.has(name) && name.as_str() >= start.0);
     for name in names {
@@ -206,10 +171,7 @@ struct Choice(Vec<String>);
 impl Choice {
     fn of(values: Option<Vec<String>>) -> Result<Choice> {
         let values = values.unwrap_or_default();
-        ensure!(
-            values.len() <= CHOICES_MAX,
-            "A list may have at most {CHOICES_MAX} members"
-        );
+        ensure!(values.len() <= CHOICES_MAX, "A list may have at most {CHOICES_MAX} members");
         Ok(Choice(values))
     }
 

@@ -60,11 +60,7 @@ async fn change_with(
 
 /// Checks a group that a caller has changed.
 fn check(context: &Context<'_>, group: &Group) -> Result<()> {
-    ensure!(
-        !group.is_deleting,
-        "AutoScalingGroup {} is pending delete.",
-        group.name
-    );
+    ensure!(!group.is_deleting, "AutoScalingGroup {} is pending delete.", group.name);
     let protects = group.protects_new || group.instances.values().any(|own| own.is_protected);
     let template = context.service.templates.get(&group.template);
     ensure!(

@@ -38,10 +38,7 @@ pub(super) async fn put_scaling_policy(
             });
         }
         stored::save(&transaction, &group, Vec::new()).await?;
-        Ok(PutScalingPolicyOutput {
-            policy_arn: Some(policy.arn),
-            alarms: Some(made),
-        })
+        Ok(PutScalingPolicyOutput { policy_arn: Some(policy.arn), alarms: Some(made) })
     };
     state::update(context, attempt).await
 }
@@ -51,10 +48,7 @@ pub(super) async fn delete_policy(context: &Context<'_>, input: DeletePolicyInpu
     let owner = owner(input.auto_scaling_group_name.as_deref(), name)?;
     let attempt = |transaction| async move {
         let mut group = open(context, &transaction, owner, Keys::default()).await?;
-        let policy = group
-            .policy(name)
-            .cloned()
-            .ok_or_else(|| not_found("Policy", name))?;
+        let policy = group.policy(name).cloned().ok_or_else(|| not_found("Policy", name))?;
         delete_alarms(&transaction, &policy).await?;
         group.policies.remove(&policy.definition.policy_name);
         stored::save(&transaction, &group, Vec::new()).await

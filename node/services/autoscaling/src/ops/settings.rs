@@ -41,9 +41,7 @@ pub(super) async fn suspend_processes(
 ) -> Result<Done> {
     let names = chosen("ScalingProcesses", input.scaling_processes.as_deref(), PROCESSES)?;
     change(context, &input.auto_scaling_group_name, &|group, now| {
-        group
-            .suspended
-            .extend(names.iter().map(|name| (name.clone(), now)));
+        group.suspended.extend(names.iter().map(|name| (name.clone(), now)));
         Ok(())
     })
     .await
@@ -65,27 +63,17 @@ pub(super) async fn create_or_update_tags(
     context: &Context<'_>,
     input: CreateOrUpdateTagsInput,
 ) -> Result<Done> {
-    change_with(
-        context,
-        tagged(&input.tags)?,
-        &tag_keys(&input.tags),
-        &|group, _| input.tags.iter().try_for_each(|tag| group.tag(tag)),
-    )
+    change_with(context, tagged(&input.tags)?, &tag_keys(&input.tags), &|group, _| {
+        input.tags.iter().try_for_each(|tag| group.tag(tag))
+    })
     .await
 }
 
 pub(super) async fn delete_tags(context: &Context<'_>, input: DeleteTagsInput) -> Result<Done> {
-    change_with(
-        context,
-        tagged(&input.tags)?,
-        &tag_keys(&input.tags),
-        &|group, _| {
-            group
-                .tags
-                .retain(|key, _| input.tags.iter().all(|tag| tag.key != *key));
-            Ok(())
-        },
-    )
+    change_with(context, tagged(&input.tags)?, &tag_keys(&input.tags), &|group, _| {
+        group.tags.retain(|key, _| input.tags.iter().all(|tag| tag.key != *key));
+        Ok(())
+    })
     .await
 }
 
@@ -93,14 +81,8 @@ pub(super) async fn put_scheduled_update_group_action(
     context: &Context<'_>,
     input: PutScheduledUpdateGroupActionInput,
 ) -> Result<Done> {
-    let (name, keys) = (
-        &input.auto_scaling_group_name,
-        size_keys(input.min_size, input.max_size),
-    );
-    change_with(context, name, &keys, &|group, now| {
-        group.put_schedule(&input, now)
-    })
-    .await
+    let (name, keys) = (&input.auto_scaling_group_name, size_keys(input.min_size, input.max_size));
+    change_with(context, name, &keys, &|group, now| group.put_schedule(&input, now)).await
 }
 
 pub(super) async fn delete_scheduled_action(
@@ -110,9 +92,7 @@ pub(super) async fn delete_scheduled_action(
     let name = &input.scheduled_action_name;
     change(context, &input.auto_scaling_group_name, &|group, _| {
         let removed = group.schedules.remove(name);
-        removed
-            .map(drop)
-            .ok_or_else(|| not_found("Scheduled action", name))
+        removed.map(drop).ok_or_else(|| not_found("Scheduled action", name))
     })
     .await
 }
@@ -121,11 +101,8 @@ pub(super) async fn put_notification_configuration(
     context: &Context<'_>,
     input: PutNotificationConfigurationInput,
 ) -> Result<Done> {
-    let (name, topic, types) = (
-        &input.auto_scaling_group_name,
-        &input.topic_arn,
-        &input.notification_types,
-    );
+    let (name, topic, types) =
+        (&input.auto_scaling_group_name, &input.topic_arn, &input.notification_types);
     let attempt = |transaction| async move {
         let mut group = open(context, &transaction, name, Keys::default()).await?;
         let test = group.put_topic(topic, types, transaction.now.0)?;

@@ -16,10 +16,8 @@ use serde_json::json;
 
 use crate::Template;
 
-const LIMITS: AnswerLimits = AnswerLimits {
-    timeout: Duration::from_secs(10),
-    bytes_max: ANSWER_BYTES_MAX,
-};
+const LIMITS: AnswerLimits =
+    AnswerLimits { timeout: Duration::from_secs(10), bytes_max: ANSWER_BYTES_MAX };
 const UNKNOWN: &str = "the launch template is not configured on the node that leads the group";
 
 pub(super) struct Remotes {
@@ -30,10 +28,7 @@ pub(super) struct Remotes {
 
 impl Remotes {
     pub(super) fn new(env: &Env) -> Remotes {
-        Remotes {
-            env: env.clone(),
-            http: Client::trusting(env.net.clone(), None),
-        }
+        Remotes { env: env.clone(), http: Client::trusting(env.net.clone(), None) }
     }
 
     pub(super) async fn observe(&self, template: Option<&Template>) -> anyhow::Result<Replicas> {
@@ -65,10 +60,7 @@ impl Remotes {
                     "spec": { "replicas": capacity },
                 });
                 let server = ApiServer::of_this_pod(&self.env)?;
-                server
-                    .patch(&format!("{path}/scale"), patch.to_string().into())
-                    .await
-                    .map(drop)
+                server.patch(&format!("{path}/scale"), patch.to_string().into()).await.map(drop)
             }
             Some(Template::Webhook(url)) => {
                 let patch = json!({ "desiredCapacity": capacity });
@@ -80,22 +72,12 @@ impl Remotes {
 
     async fn call(&self, method: Method, url: &str, body: String) -> anyhow::Result<Bytes> {
         let request = Request::builder().method(&method).uri(url);
-        let mut request = request
-            .header(CONTENT_TYPE, "application/json")
-            .body(body.into())?;
+        let mut request = request.header(CONTENT_TYPE, "application/json").body(body.into())?;
         let basic = Credentials::of(request.uri()).and_then(|credentials| credentials.basic());
-        request
-            .headers_mut()
-            .extend(basic.map(|value| (AUTHORIZATION, value)));
+        request.headers_mut().extend(basic.map(|value| (AUTHORIZATION, value)));
         let answer = self.http.exchange(request, LIMITS).await;
-        let answer = answer
-            .map_err(anyhow::Error::msg)
-            .context("cannot reach the webhook")?;
-        ensure!(
-            answer.status.is_success(),
-            "the webhook answered {method} with {}",
-            answer.status
-        );
+        let answer = answer.map_err(anyhow::Error::msg).context("cannot reach the webhook")?;
+        ensure!(answer.status.is_success(), "the webhook answered {method} with {}", answer.status);
         Ok(answer.body)
     }
 }

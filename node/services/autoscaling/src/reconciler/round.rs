@@ -102,11 +102,8 @@ impl Progress {
         seen: &Group,
     ) -> Result<(), ApiError> {
         let template = reconciler.templates.get(&seen.template);
-        let observed = &reconciler
-            .remotes
-            .observe(template)
-            .await
-            .map_err(|error| format!("{error:#}"));
+        let observed =
+            &reconciler.remotes.observe(template).await.map_err(|error| format!("{error:#}"));
         let failure = match observed {
             Ok(replicas) => self.rejection.as_deref().or(replicas.failure.as_deref()),
             Err(error) => Some(error.as_str()),

@@ -65,12 +65,7 @@ impl Alarms {
             };
             if !planted(Bug::AlarmUnannounced) {
                 let (topic, source) = (to.to_owned(), alarm.arn.clone());
-                transaction.notify(&Notification {
-                    topic,
-                    source,
-                    subject,
-                    message,
-                });
+                transaction.notify(&Notification { topic, source, subject, message });
             }
         }
         for entry in self.run_policies(transaction, &alarm, values).await? {

@@ -68,10 +68,7 @@ impl Worker for Courier {
             }
             let mut by_topic: BTreeMap<_, Vec<Item>> = BTreeMap::new();
             for item in items.into_iter().skip(dropped) {
-                by_topic
-                    .entry(item.key.slice(..OWNER_BYTES))
-                    .or_default()
-                    .push(item);
+                by_topic.entry(item.key.slice(..OWNER_BYTES)).or_default().push(item);
             }
             for (topic, mut items) in by_topic {
                 items.truncate(LANE_ITEMS_MAX);
@@ -108,9 +105,7 @@ impl Courier {
                 Err(TransferError::Unavailable) => return Err(service_unavailable()),
                 Err(error) => Some(error.to_string()),
             };
-            state
-                .update(|transaction| finish(transaction, &name, error.as_deref()))
-                .await?;
+            state.update(|transaction| finish(transaction, &name, error.as_deref())).await?;
             self.outcomes.add(error.is_none(), 1);
             if let Some(error) = error {
                 let Notification { source, topic, .. } = notification;
@@ -140,11 +135,7 @@ impl Courier {
             origin: turn.group.0,
             ended_before: 0,
             subject: &format!("{:.100}", notification.subject),
-            messages: &[Numbered {
-                number,
-                body,
-                trace,
-            }],
+            messages: &[Numbered { number, body, trace }],
         };
         self.backend.destinations.transfer(transfer).await
     }
@@ -157,10 +148,7 @@ async fn finish(transaction: Transaction, name: &str, error: Option<&str>) -> Re
         && let Some(sender) = source.strip_prefix(&super::arn(state, ""))
         && let Some(alarm) = state.get::<Alarm>(sender).await?
     {
-        transaction.append(
-            sender,
-            &HistoryEntry::action(&alarm, &topic, error, transaction.now.0),
-        );
+        transaction.append(sender, &HistoryEntry::action(&alarm, &topic, error, transaction.now.0));
     }
     transaction.remove::<Notification>(name).await
 }

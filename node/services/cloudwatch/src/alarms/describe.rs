@@ -37,10 +37,7 @@ pub(crate) async fn describe_alarms(
 async fn selected(context: &Context<'_>, input: &DescribeAlarmsInput) -> Result<Vec<Alarm>> {
     let names = input.alarm_names.as_deref().unwrap_or_default();
     let (parent, child) = (&input.children_of_alarm_name, &input.parents_of_alarm_name);
-    let selectors = [parent, child, &input.alarm_name_prefix]
-        .into_iter()
-        .flatten()
-        .count();
+    let selectors = [parent, child, &input.alarm_name_prefix].into_iter().flatten().count();
     if selectors + usize::from(!names.is_empty()) > 1 {
         return Err(validation(
             "Only one of AlarmNames, AlarmNamePrefix, ChildrenOfAlarmName and ParentsOfAlarmName \
@@ -57,16 +54,10 @@ async fn selected(context: &Context<'_>, input: &DescribeAlarmsInput) -> Result<
         return Ok(alarms);
     };
     if input.state_value.is_some() || input.action_prefix.is_some() || input.alarm_types.is_some() {
-        return Err(validation(
-            "The children or parents of an alarm cannot be filtered.",
-        ));
+        return Err(validation("The children or parents of an alarm cannot be filtered."));
     }
     let related = |alarm: Alarm| {
-        if parent.is_some() {
-            alarm.children()
-        } else {
-            alarm.parents
-        }
+        if parent.is_some() { alarm.children() } else { alarm.parents }
     };
     for name in state.get(relative).await?.map(related).unwrap_or_default() {
         alarms.extend(state.get::<Alarm>(&name).await?);
@@ -108,10 +99,7 @@ pub(crate) async fn describe_alarm_history(
         entries.extend(entry);
         tokio::task::consume_budget().await;
     }
-    Ok(DescribeAlarmHistoryOutput {
-        alarm_history_items: Some(entries),
-        next_token,
-    })
+    Ok(DescribeAlarmHistoryOutput { alarm_history_items: Some(entries), next_token })
 }
 
 fn position<T: std::str::FromStr>(list: List, token: Option<&str>) -> Result<Option<T>> {

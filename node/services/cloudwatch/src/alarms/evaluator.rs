@@ -84,9 +84,7 @@ impl Worker for Evaluator {
             applied.mark_unchanged();
             if now.0.abs_diff(trimmed_ms) >= ROUND_MS {
                 trimmed_ms = now.0;
-                state
-                    .trim(&local_items::<HistoryEntry>(&group), HISTORY_BYTES_MAX)
-                    .await;
+                state.trim(&local_items::<HistoryEntry>(&group), HISTORY_BYTES_MAX).await;
             }
             let items = local_items::<Alarm>(&group);
             drop(group);
@@ -116,9 +114,7 @@ impl Evaluator {
             let children = rule.children.iter().filter_map(|child| cache.get(child));
             let children = Vec::from_iter(children.map(|child| &child.alarm));
             if rule.decide(&cached.alarm, &children).is_some() {
-                let outcome = state
-                    .update(|transaction| self.apply_rule(transaction, name))
-                    .await;
+                let outcome = state.update(|transaction| self.apply_rule(transaction, name)).await;
                 self.count(&cached.alarm, &outcome);
             }
             tokio::task::consume_budget().await;
@@ -130,10 +126,7 @@ impl Evaluator {
             return Ok(());
         };
         let children = children(&transaction, &alarm).await?;
-        match alarm
-            .parsed_rule()
-            .and_then(|rule| rule.decide(&alarm, &Vec::from_iter(&children)))
-        {
+        match alarm.parsed_rule().and_then(|rule| rule.decide(&alarm, &Vec::from_iter(&children))) {
             Some(status) => self.alarms.enter(&transaction, alarm, status, &[]).await,
             None => Ok(()),
         }
@@ -175,11 +168,7 @@ impl Evaluator {
                 Err(error) => Err(error),
             };
             self.count(&cached.alarm, &outcome);
-            let retry_ms = if outcome.is_ok() {
-                u64::MAX
-            } else {
-                now_ms + ROUND_MS
-            };
+            let retry_ms = if outcome.is_ok() { u64::MAX } else { now_ms + ROUND_MS };
             cached.alarm.due_ms = cached.alarm.next_due_ms(now_ms).min(retry_ms);
         });
         let all = futures::stream::iter(Vec::from_iter(all));
@@ -241,16 +230,7 @@ async fn refresh(cache: &mut Cache, items: Vec<Item>) {
             && let Ok((name, alarm)) = decode::<Alarm>(&value)
         {
             let (plan, rule) = (alarm.plan().ok(), alarm.parsed_rule());
-            cache.insert(
-                name,
-                Cached {
-                    version,
-                    alarm,
-                    plan,
-                    rule,
-                    forgets_step,
-                },
-            );
+            cache.insert(name, Cached { version, alarm, plan, rule, forgets_step });
             yield_now().await;
         }
     }

@@ -54,10 +54,7 @@ impl Outcomes {
 
 impl Alarms {
     pub(crate) fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
-        workers.add(evaluator::Evaluator {
-            backend: backend.clone(),
-            alarms: self.clone(),
-        });
+        workers.add(evaluator::Evaluator { backend: backend.clone(), alarms: self.clone() });
         workers.add(courier::Courier {
             backend: backend.clone(),
             outcomes: self.notifications.clone(),
@@ -101,10 +98,7 @@ pub async fn delete_managed(transaction: &Transaction, name: &str) -> Result<()>
     };
     unlink(transaction, &alarm).await?;
     count(transaction, -1).await?;
-    transaction.append(
-        name,
-        &HistoryEntry::configuration(&alarm, "Delete", transaction.now.0),
-    );
+    transaction.append(name, &HistoryEntry::configuration(&alarm, "Delete", transaction.now.0));
     transaction.remove::<Alarm>(name).await
 }
 
@@ -119,23 +113,14 @@ pub async fn by_action(state: &State) -> Result<BTreeMap<String, Vec<(String, St
     let mut found: BTreeMap<String, Vec<_>> = BTreeMap::new();
     for (name, alarm) in state.scan::<Alarm>().await? {
         for action in BTreeSet::from_iter(alarm.all_actions()) {
-            found
-                .entry(action.clone())
-                .or_default()
-                .push((name.clone(), alarm.arn.clone()));
+            found.entry(action.clone()).or_default().push((name.clone(), alarm.arn.clone()));
         }
     }
     Ok(found)
 }
 
 fn arn(state: &State, name: &str) -> String {
-    Arn::new(
-        "cloudwatch",
-        &state.region,
-        &state.account,
-        &format!("alarm:{name}"),
-    )
-    .to_string()
+    Arn::new("cloudwatch", &state.region, &state.account, &format!("alarm:{name}")).to_string()
 }
 
 /// Stores new settings. As on AWS, an existing alarm keeps its state and its tags.
@@ -143,11 +128,7 @@ async fn put(transaction: &Transaction, new: Alarm) -> Result<()> {
     let now_ms = transaction.now.0;
     let (change, mut alarm) = match transaction.get::<Alarm>(new.name()).await? {
         Some(old) if old.alarm_type() != new.alarm_type() => {
-            return Err(validation(format!(
-                "{} is already a {}.",
-                old.name(),
-                old.alarm_type()
-            )));
+            return Err(validation(format!("{} is already a {}.", old.name(), old.alarm_type())));
         }
         Some(mut old) => {
             unlink(transaction, &old).await?;
@@ -156,13 +137,7 @@ async fn put(transaction: &Transaction, new: Alarm) -> Result<()> {
         }
         None => {
             count(transaction, 1).await?;
-            (
-                "Create",
-                Alarm {
-                    changed_ms: now_ms,
-                    ..new
-                },
-            )
+            ("Create", Alarm { changed_ms: now_ms, ..new })
         }
     };
     alarm.configured_ms = now_ms;
@@ -174,13 +149,9 @@ async fn put(transaction: &Transaction, new: Alarm) -> Result<()> {
 async fn count(transaction: &Transaction, added: i32) -> Result<()> {
     let Count(before) = transaction.get("").await?.unwrap_or_default();
     if added > 0 && before >= ALARMS_MAX {
-        return Err(limit_exceeded(format!(
-            "A region can have at most {ALARMS_MAX} alarms."
-        )));
+        return Err(limit_exceeded(format!("A region can have at most {ALARMS_MAX} alarms.")));
     }
-    transaction
-        .put("", &Count(before.saturating_add_signed(added)))
-        .await
+    transaction.put("", &Count(before.saturating_add_signed(added))).await
 }
 
 /// Adds an alarm to its children's parents. A cycle is rejected, because it might never settle.
@@ -191,9 +162,7 @@ async fn link(transaction: &Transaction, alarm: &Alarm) -> Result<()> {
         let mut child: Alarm = transaction.get(name).await?.ok_or_else(absent)?;
         child.parents.insert(alarm.name().to_owned());
         if child.parents.len() > PARENTS_MAX {
-            return Err(limit_exceeded(format!(
-                "{PARENTS_MAX} rules already name {name}."
-            )));
+            return Err(limit_exceeded(format!("{PARENTS_MAX} rules already name {name}.")));
         }
         transaction.put(name, &child).await?;
     }

@@ -82,13 +82,8 @@ pub(crate) async fn put_composite_alarm(
 
 async fn put_alarm(context: &Context<'_>, alarm: &Alarm) -> Result<Done> {
     // An older node would skip the action.
-    if alarm
-        .all_actions()
-        .any(|arn| matches!(Action::parse(arn), Some(Action::Function(_))))
-        && !context
-            .backend
-            .catalog
-            .read(|c| c.may_have(ResourceType::Function))
+    if alarm.all_actions().any(|arn| matches!(Action::parse(arn), Some(Action::Function(_))))
+        && !context.backend.catalog.read(|c| c.may_have(ResourceType::Function))
     {
         return Err(validation("Functions as actions need feature level 13."));
     }
@@ -115,9 +110,7 @@ pub(crate) async fn delete_alarms(context: &Context<'_>, input: DeleteAlarmsInpu
         for alarm in all_authorized(context, &transaction, names).await? {
             let name = alarm.name();
             if let Some(parent) = alarm.parents.iter().find(|parent| !names.contains(parent)) {
-                return Err(validation(format!(
-                    "The composite alarm {parent} depends on {name}."
-                )));
+                return Err(validation(format!("The composite alarm {parent} depends on {name}.")));
             }
             delete_managed(&transaction, name).await?;
         }
@@ -138,10 +131,7 @@ pub(crate) async fn set_alarm_state(
     };
     let data = status.parsed_data();
     if status.data.is_some() && data.is_null() {
-        return Err(ApiError::new(
-            &specs::INVALID_FORMAT_FAULT,
-            "StateReasonData must be JSON.",
-        ));
+        return Err(ApiError::new(&specs::INVALID_FORMAT_FAULT, "StateReasonData must be JSON."));
     }
     let values = data["recentDatapoints"].as_array().into_iter().flatten();
     let values = &Vec::from_iter(values.filter_map(Value::as_f64));
@@ -222,13 +212,7 @@ pub(crate) async fn list_tags_for_resource(
 ) -> Result<ListTagsForResourceOutput> {
     let reads = State::of_caller(context).await?.begin();
     let alarm = by_arn(context, &reads, &input.resource_arn, &Keys::default()).await?;
-    let tags = Some(
-        alarm
-            .tags
-            .into_iter()
-            .map(|(key, value)| Tag { key, value })
-            .collect(),
-    );
+    let tags = Some(alarm.tags.into_iter().map(|(key, value)| Tag { key, value }).collect());
     Ok(ListTagsForResourceOutput { tags })
 }
 

@@ -52,14 +52,8 @@ pub(crate) async fn get_metric_data(
     let window = scope.window(input.start_time, input.end_time)?;
     let (paging, labels) = (Paging::of(&input)?, label_context(scope, &input)?);
     let queries = input.metric_data_queries;
-    if queries
-        .iter()
-        .flat_map(|query| &query.account_id)
-        .any(|id| id != scope.account)
-    {
-        return Err(validation(
-            "AccountId must be your own: accounts cannot share metrics.",
-        ));
+    if queries.iter().flat_map(|query| &query.account_id).any(|id| id != scope.account) {
+        return Err(validation("AccountId must be your own: accounts cannot share metrics."));
     }
     let plan = scope.compute(move || Plan::new(&queries)).await??;
     let (wanted, messages) = select(scope, &plan).await?;
@@ -69,16 +63,10 @@ pub(crate) async fn get_metric_data(
 }
 
 fn label_context(scope: Scope<'_>, input: &GetMetricDataInput) -> Result<LabelContext, ApiError> {
-    let zone = input
-        .label_options
-        .as_ref()
-        .and_then(|options| options.timezone.as_deref());
+    let zone = input.label_options.as_ref().and_then(|options| options.timezone.as_deref());
     let zone = zone.unwrap_or("+0000");
     let is_signed = zone.len() == 5 && zone.starts_with(['+', '-']);
-    let hhmm = zone
-        .parse()
-        .ok()
-        .filter(|hhmm: &i64| is_signed && hhmm.abs() % 100 < 60);
+    let hhmm = zone.parse().ok().filter(|hhmm: &i64| is_signed && hhmm.abs() % 100 < 60);
     let hhmm = hhmm.ok_or_else(|| errors::invalid("LabelOptions.Timezone", zone))?;
     Ok(LabelContext {
         account: scope.account.to_owned(),
@@ -138,11 +126,7 @@ async fn select(
 }
 
 fn metric_key(key: SeriesKey) -> MetricKey {
-    MetricKey {
-        namespace: key.namespace,
-        name: key.name,
-        dimensions: key.dimensions,
-    }
+    MetricKey { namespace: key.namespace, name: key.name, dimensions: key.dimensions }
 }
 
 /// The data of each source. An unreadable metric fails the call, because math would take it as 0.
@@ -157,9 +141,7 @@ async fn fetch<'a>(
     let (sources, mut turn) = (plan.sources(), None);
     let periods = |(index, _): &Wanted| window.periods(sources[*index].period_seconds);
     while let Some(batch) = next_batch(&mut wanted, periods) {
-        let reads = batch
-            .iter()
-            .map(|(at, metric)| scope.read_of(&sources[*at], metric, window));
+        let reads = batch.iter().map(|(at, metric)| scope.read_of(&sources[*at], metric, window));
         let stored = store::read(scope.backend, &Vec::from_iter(reads)).await;
         for ((index, metric), stored) in batch.iter().zip(stored) {
             let points = pairs(&points(&sources[*index], stored?));
@@ -206,12 +188,7 @@ impl Paging {
             Some(max @ 1..) => PAGE_POINTS_MAX.min(max as usize),
             Some(max) => return Err(errors::invalid("MaxDatapoints", max)),
         };
-        Ok(Paging {
-            list,
-            is_ascending,
-            from: from.ok_or_else(unknown)?,
-            points_max,
-        })
+        Ok(Paging { list, is_ascending, from: from.ok_or_else(unknown)?, points_max })
     }
 
     fn page(&self, outputs: &[Output], messages: Vec<MessageData>) -> GetMetricDataOutput {
@@ -257,12 +234,10 @@ impl Paging {
 
     fn scan(&self, output: &Output) -> impl Iterator<Item = (u64, f64)> {
         let mut points = output.points.iter().copied();
-        std::iter::from_fn(move || {
-            if self.is_ascending {
-                points.next()
-            } else {
-                points.next_back()
-            }
-        })
+        std::iter::from_fn(
+            move || {
+                if self.is_ascending { points.next() } else { points.next_back() }
+            },
+        )
     }
 }

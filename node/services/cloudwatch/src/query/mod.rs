@@ -39,20 +39,14 @@ pub(crate) struct Job<'a> {
 
 impl Job<'_> {
     fn window(&self) -> Window {
-        Window {
-            start_seconds: self.start_seconds,
-            end_seconds: self.end_seconds,
-        }
+        Window { start_seconds: self.start_seconds, end_seconds: self.end_seconds }
     }
 
     fn metrics(&self) -> impl Iterator<Item = (&Source, &MetricKey)> {
-        self.plan
-            .sources()
-            .iter()
-            .filter_map(|source| match &source.selector {
-                Selector::Metric(metric) => Some((source, &**metric)),
-                Selector::Search(_) => None,
-            })
+        self.plan.sources().iter().filter_map(|source| match &source.selector {
+            Selector::Metric(metric) => Some((source, &**metric)),
+            Selector::Search(_) => None,
+        })
     }
 }
 
@@ -63,14 +57,7 @@ pub(crate) async fn evaluate(
     region: &str,
     mut jobs: &[Job<'_>],
 ) -> Vec<Result<Vec<Point>, ApiError>> {
-    let (scope, mut results) = (
-        Scope {
-            backend,
-            account,
-            region,
-        },
-        Vec::new(),
-    );
+    let (scope, mut results) = (Scope { backend, account, region }, Vec::new());
     let periods = |job: &Job<'_>| {
         job.window().periods(job.plan.period_seconds()) * job.plan.sources().len() as u64
     };
@@ -107,13 +94,7 @@ fn evaluate_one((plan, window, all): (Plan, Window, Vec<Stored>)) -> Result<Vec<
     }
     let outputs = plan.evaluate(window, &data, &LabelContext::default())?;
     let pairs = outputs.iter().flat_map(|output| output.points.iter());
-    Ok(pairs
-        .map(|&(at_seconds, value)| Point {
-            at_seconds,
-            value,
-            samples: 0.0,
-        })
-        .collect())
+    Ok(pairs.map(|&(at_seconds, value)| Point { at_seconds, value, samples: 0.0 }).collect())
 }
 
 /// The metrics of one account in one region.
@@ -127,11 +108,7 @@ struct Scope<'a> {
 impl<'a> Scope<'a> {
     fn of(request: &'a Request<'_>) -> Scope<'a> {
         let (backend, caller) = (request.backend, &request.call.caller);
-        Scope {
-            backend,
-            account: caller.account.as_str(),
-            region: caller.region.as_str(),
-        }
+        Scope { backend, account: caller.account.as_str(), region: caller.region.as_str() }
     }
 
     /// The range of a request. AWS rounds old starts down to the resolution that it still keeps.
@@ -155,19 +132,9 @@ impl<'a> Scope<'a> {
     }
 
     fn key(self, metric: MetricKey) -> SeriesKey {
-        let MetricKey {
-            namespace,
-            name,
-            dimensions,
-        } = metric;
+        let MetricKey { namespace, name, dimensions } = metric;
         let (account, region) = (self.account.to_owned(), self.region.to_owned());
-        SeriesKey {
-            account,
-            region,
-            namespace,
-            name,
-            dimensions,
-        }
+        SeriesKey { account, region, namespace, name, dimensions }
     }
 
     fn read_of(self, source: &Source, metric: &MetricKey, window: Window) -> Read {
@@ -184,12 +151,7 @@ impl<'a> Scope<'a> {
         self,
         work: impl FnOnce() -> T + Send + 'static,
     ) -> Result<T, ApiError> {
-        self.backend
-            .env
-            .io
-            .compute(work)
-            .await
-            .map_err(|_| error::internal_failure())
+        self.backend.env.io.compute(work).await.map_err(|_| error::internal_failure())
     }
 }
 
@@ -208,25 +170,16 @@ fn points(source: &Source, stored: Vec<store::Point>) -> Vec<Point> {
     let mut periods: BTreeMap<u64, Summary> = BTreeMap::new();
     for point in stored.into_iter().filter(|point| has_unit(point, source.unit)) {
         let entry = periods.entry(point.time_s);
-        entry
-            .and_modify(|summary| summary.merge(&point.summary))
-            .or_insert(point.summary);
+        entry.and_modify(|summary| summary.merge(&point.summary)).or_insert(point.summary);
     }
     let points = periods.into_iter().filter_map(|(at_seconds, summary)| {
-        Some(Point {
-            at_seconds,
-            value: value(source.stat, &summary)?,
-            samples: summary.count,
-        })
+        Some(Point { at_seconds, value: value(source.stat, &summary)?, samples: summary.count })
     });
     points.collect()
 }
 
 fn pairs(points: &[Point]) -> Points {
-    points
-        .iter()
-        .map(|point| (point.at_seconds, point.value))
-        .collect()
+    points.iter().map(|point| (point.at_seconds, point.value)).collect()
 }
 
 fn has_unit(point: &store::Point, unit: Option<StandardUnit>) -> bool {

@@ -66,11 +66,8 @@ impl State {
     /// `ServiceUnavailable` if the catalog is needed and has no leader.
     pub async fn of_caller(request: &Request<'_>) -> Result<State, ApiError> {
         let caller = &request.call.caller;
-        State::find(
-            request,
-            resource_key(&caller.account.to_string(), &caller.region.to_string()),
-        )
-        .await
+        State::find(request, resource_key(&caller.account.to_string(), &caller.region.to_string()))
+            .await
     }
 
     /// The state of any account and region. Its group is created if there is none.
@@ -164,10 +161,7 @@ impl State {
     }
 
     async fn item(&self, key: Key) -> Result<Option<Item>, ApiError> {
-        let read = ReadItems {
-            key: Bytes::copy_from_slice(&key),
-            ..ReadItems::default()
-        };
+        let read = ReadItems { key: Bytes::copy_from_slice(&key), ..ReadItems::default() };
         Ok(self.read(ItemsOp::Read(read)).await?.0.pop())
     }
 
@@ -192,18 +186,12 @@ pub fn hears(wake: Wake) -> bool {
 pub fn need<R: Record>(backend: &Backend, group: &Group) -> Need {
     let has_state = group.kind() == MachineKind::Items
         && State::of_group(&backend.internal(), &backend.env, group.id()).is_some();
-    if has_state && !local_items::<R>(group).is_empty() {
-        Need::Turn
-    } else {
-        Need::Nothing
-    }
+    if has_state && !local_items::<R>(group).is_empty() { Need::Turn } else { Need::Nothing }
 }
 
 /// The group, if this node leads it.
 pub fn led(groups: &Groups, group: GroupId) -> Option<Arc<Group>> {
-    groups
-        .get(group)
-        .filter(|group| group.is_leader_now() == Some(true))
+    groups.get(group).filter(|group| group.is_leader_now() == Some(true))
 }
 
 /// The items of a type in this node's replica, oldest first. They may be stale. The group must
@@ -230,10 +218,7 @@ fn key<R: Record>(name: &str) -> Key {
         key[..WORK_PREFIX.len()].copy_from_slice(WORK_PREFIX);
     }
     key[TABLE_BYTES - 1] = R::TABLE;
-    for (range, text) in [
-        (TABLE_BYTES..OWNER_BYTES, owner_of(name)),
-        (OWNER_BYTES..16, name),
-    ] {
+    for (range, text) in [(TABLE_BYTES..OWNER_BYTES, owner_of(name)), (OWNER_BYTES..16, name)] {
         key[range.clone()].copy_from_slice(&digest(&SHA256, text.as_bytes()).as_ref()[range]);
     }
     key

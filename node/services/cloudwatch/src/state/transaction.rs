@@ -87,11 +87,7 @@ pub async fn update<T: Default, F: Future<Output = Result<T, ApiError>>>(
     }
     // No item has this version, so the write succeeds only if the group remembers the call.
     let probe = vec![check(&Key::default(), u64::MAX)];
-    state
-        .write(Some(request), probe)
-        .await?
-        .then(T::default)
-        .ok_or(error)
+    state.write(Some(request), probe).await?.then(T::default).ok_or(error)
 }
 
 impl State {
@@ -115,25 +111,14 @@ impl State {
         while bytes > bytes_max && removals.len() < REMOVALS_MAX {
             let item = &items[removals.len()];
             bytes -= item.value.len();
-            removals.push(ItemWrite {
-                stays: false,
-                ..check(&item.key, item.version)
-            });
+            removals.push(ItemWrite { stays: false, ..check(&item.key, item.version) });
         }
         let count = removals.len();
-        if count > 0 && self.write(None, removals).await == Ok(true) {
-            count
-        } else {
-            0
-        }
+        if count > 0 && self.write(None, removals).await == Ok(true) { count } else { 0 }
     }
 
     pub(crate) fn begin(&self) -> Transaction {
-        Transaction {
-            state: self.clone(),
-            now: self.env.clock.now(),
-            used: Arc::default(),
-        }
+        Transaction { state: self.clone(), now: self.env.clock.now(), used: Arc::default() }
     }
 
     async fn run<T, F: Future<Output = Result<T, ApiError>>>(
@@ -148,10 +133,7 @@ impl State {
                 tokio::time::sleep(Duration::from_millis(PAUSE_MS_MAX)).await;
                 continue;
             };
-            let transaction = Transaction {
-                now,
-                ..self.begin()
-            };
+            let transaction = Transaction { now, ..self.begin() };
             let output = change(transaction.clone()).await?;
             if !transaction.has_writes() || self.write(request, transaction.writes()).await? {
                 return Ok(output);
@@ -268,22 +250,15 @@ impl Transaction {
     /// In the order of use, which becomes the order of notifications.
     fn writes(&self) -> Vec<ItemWrite> {
         let in_order: BTreeMap<usize, ItemWrite> = self.used.lock().values().cloned().collect();
-        let without_read_value = |write: ItemWrite| ItemWrite {
-            value: write.value.filter(|_| !write.stays),
-            ..write
-        };
+        let without_read_value =
+            |write: ItemWrite| ItemWrite { value: write.value.filter(|_| !write.stays), ..write };
         in_order.into_values().map(without_read_value).collect()
     }
 }
 
 /// A write that only checks a version.
 fn check(key: &[u8], version: u64) -> ItemWrite {
-    ItemWrite {
-        key: Bytes::copy_from_slice(key),
-        version,
-        stays: true,
-        value: None,
-    }
+    ItemWrite { key: Bytes::copy_from_slice(key), version, stays: true, value: None }
 }
 
 fn encode<R: Record>(name: &str, record: &R) -> Bytes {
@@ -292,9 +267,7 @@ fn encode<R: Record>(name: &str, record: &R) -> Bytes {
 }
 
 fn throttled(request: Option<&Request<'_>>) -> ApiError {
-    request.map_or_else(error::service_unavailable, |request| {
-        request.call.framing.throttled()
-    })
+    request.map_or_else(error::service_unavailable, |request| request.call.framing.throttled())
 }
 
 fn too_large(what: &str) -> ApiError {

@@ -65,13 +65,7 @@ impl SeriesKey {
         let mut parts = parts.map(|part| part.trim_start_matches(char::is_control).to_owned());
         let [account, region, namespace, name] = [(); 4].map(|()| parts.next().unwrap_or_default());
         let dimensions = std::iter::from_fn(|| parts.next().zip(parts.next())).collect();
-        SeriesKey {
-            account,
-            region,
-            namespace,
-            name,
-            dimensions,
-        }
+        SeriesKey { account, region, namespace, name, dimensions }
     }
 }
 
@@ -96,10 +90,7 @@ impl Filter {
 impl Unit {
     /// The unit with a name of the model's `StandardUnit`.
     pub(crate) fn named(name: &str) -> Option<Unit> {
-        UNITS
-            .iter()
-            .position(|unit| *unit == name)
-            .map(|at| Unit(at as u32))
+        UNITS.iter().position(|unit| *unit == name).map(|at| Unit(at as u32))
     }
 
     pub(crate) fn name(self) -> &'static str {

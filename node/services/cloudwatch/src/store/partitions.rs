@@ -54,10 +54,7 @@ pub(super) struct Partitions<'a> {
 impl<'a> Partitions<'a> {
     /// `None` before the cluster's first write.
     pub(super) async fn find(backend: &'a Backend) -> Result<Option<Self>, ApiError> {
-        let found = backend
-            .catalog
-            .resource(&resource(), backend.limits.timeout)
-            .await;
+        let found = backend.catalog.resource(&resource(), backend.limits.timeout).await;
         let found = found.map_err(|_| error::service_unavailable())?;
         Ok(found.map(|view| Partitions { backend, view }))
     }
@@ -83,10 +80,7 @@ impl<'a> Partitions<'a> {
             ..CreateResource::default()
         });
         backend.internal().catalog(create).await.map_err(api_error)?;
-        Partitions::find(backend)
-            .await?
-            .ok_or_else(error::service_unavailable)
-            .map(Some)
+        Partitions::find(backend).await?.ok_or_else(error::service_unavailable).map(Some)
     }
 
     /// A series' id and stored name.
@@ -107,21 +101,14 @@ impl<'a> Partitions<'a> {
         op: SeriesOp,
     ) -> Result<SeriesReply, ApiError> {
         let partition = self.view.partition(partition);
-        let command = SeriesCommand {
-            invocation,
-            op: Some(op),
-        };
+        let command = SeriesCommand { invocation, op: Some(op) };
         let reply = self.backend.router.command(Command {
             group: partition.group,
             replicas: partition.replicas.clone(),
             bytes: command.encode_to_vec().into(),
             receive: None,
         });
-        reply
-            .await
-            .map_err(api_error)?
-            .into_message()
-            .ok_or_else(error::service_unavailable)
+        reply.await.map_err(api_error)?.into_message().ok_or_else(error::service_unavailable)
     }
 }
 
@@ -138,15 +125,9 @@ pub(crate) fn usage(backend: &Backend) -> [(&'static str, u64, u64); 2] {
     let mut usage = [("service", 0, 0), ("custom", 0, 0)];
     let view = backend.catalog.resource_here::<Metrics>(&resource());
     for (number, partition) in ALL.zip(view.iter().flat_map(|view| &view.partitions)) {
-        if let Some(group) = backend
-            .groups
-            .get(partition.group)
-            .filter(|g| g.leadership().leads)
-        {
+        if let Some(group) = backend.groups.get(partition.group).filter(|g| g.leadership().leads) {
             let (_, series, bytes) = &mut usage[(number / PER_CLASS) as usize];
-            *series += group
-                .replica()
-                .read(|m| m.as_series().map_or(0, |series| series.count()));
+            *series += group.replica().read(|m| m.as_series().map_or(0, |series| series.count()));
             *bytes += group.replica().read(|m| m.stored_bytes());
         }
     }

@@ -46,32 +46,14 @@ pub(crate) async fn read(backend: &Backend, reads: &[Read]) -> Vec<Outcome> {
     let mut ranges = Vec::new();
     for (at, read) in reads.iter().enumerate() {
         let (id, _) = partitions.identify(&read.key).await;
-        let Read {
-            start_s,
-            end_s,
-            period_s,
-            wants_percentiles,
-            ..
-        } = *read;
-        ranges.push((
-            at,
-            TimeRange {
-                id,
-                start_s,
-                end_s,
-                period_s,
-                wants_percentiles,
-            },
-        ));
+        let Read { start_s, end_s, period_s, wants_percentiles, .. } = *read;
+        ranges.push((at, TimeRange { id, start_s, end_s, period_s, wants_percentiles }));
     }
     ranges.sort_by_key(|(_, range)| range.id);
     let parts =
         ranges.chunk_by(|(_, one), (_, other)| one.id >> HASH_BITS == other.id >> HASH_BITS);
     let outcomes = join_all(parts.map(|part| read_partition(&partitions, part))).await;
-    let outcomes = ranges
-        .iter()
-        .map(|(at, _)| at)
-        .zip(outcomes.into_iter().flatten());
+    let outcomes = ranges.iter().map(|(at, _)| at).zip(outcomes.into_iter().flatten());
     BTreeMap::from_iter(outcomes).into_values().collect()
 }
 

@@ -30,11 +30,7 @@ pub struct Limits {
 
 impl Default for Limits {
     fn default() -> Limits {
-        Limits {
-            custom_series: 50_000,
-            service_series: 250_000,
-            bytes: 16 << 30,
-        }
+        Limits { custom_series: 50_000, service_series: 250_000, bytes: 16 << 30 }
     }
 }
 
@@ -75,24 +71,11 @@ pub(crate) async fn add(
     let mut updates = Vec::new();
     for sample in samples {
         let (id, name) = partitions.identify(&sample.key).await;
-        let point = Point {
-            time_s: sample.time_s,
-            unit: sample.unit.0,
-            summary: sample.summary.clone(),
-        };
-        updates.push(Update {
-            id,
-            name: name.into(),
-            point,
-            is_rising: false,
-        });
+        let point =
+            Point { time_s: sample.time_s, unit: sample.unit.0, summary: sample.summary.clone() };
+        updates.push(Update { id, name: name.into(), point, is_rising: false });
     }
-    let writer = Writer {
-        partitions,
-        limits,
-        invocation,
-        tick: None,
-    };
+    let writer = Writer { partitions, limits, invocation, tick: None };
     match writer.write(updates).await? {
         0 => Ok(()),
         dropped => Err(ApiError::new(
@@ -123,33 +106,12 @@ pub(crate) async fn set_gauges(
     let mut updates = Vec::new();
     for gauge in gauges {
         let (id, name) = partitions.identify(&gauge.key).await;
-        let summary = gauge
-            .value
-            .map(|value| Summary::of(value, 1.0))
-            .unwrap_or_default();
-        let point = Point {
-            time_s: 0,
-            unit: gauge.unit.0,
-            summary,
-        };
-        updates.push(Update {
-            id,
-            name: name.into(),
-            point,
-            is_rising: gauge.is_rising,
-        });
+        let summary = gauge.value.map(|value| Summary::of(value, 1.0)).unwrap_or_default();
+        let point = Point { time_s: 0, unit: gauge.unit.0, summary };
+        updates.push(Update { id, name: name.into(), point, is_rising: gauge.is_rising });
     }
-    let tick = Some(Tick {
-        session,
-        is_first,
-        time_s: tick_s,
-    });
-    let writer = Writer {
-        partitions,
-        limits,
-        invocation: Bytes::new(),
-        tick,
-    };
+    let tick = Some(Tick { session, is_first, time_s: tick_s });
+    let writer = Writer { partitions, limits, invocation: Bytes::new(), tick };
     writer.write(updates).await
 }
 
@@ -168,9 +130,7 @@ impl Writer<'_> {
         for update in updates {
             parts.entry(update.id >> HASH_BITS).or_default().push(update);
         }
-        let writes = parts
-            .into_iter()
-            .map(|(number, part)| self.write_partition(number, part));
+        let writes = parts.into_iter().map(|(number, part)| self.write_partition(number, part));
         join_all(writes).await.into_iter().sum()
     }
 
@@ -197,28 +157,18 @@ impl Writer<'_> {
 
     async fn send(&self, number: u64, key: Bytes, updates: Vec<Update>) -> Result<usize, ApiError> {
         let (is_service, limits) = (OF_SERVICES.contains(&number), self.limits);
-        let series_max = if is_service {
-            limits.service_series
-        } else {
-            limits.custom_series
-        };
+        let series_max = if is_service { limits.service_series } else { limits.custom_series };
         let empty = Write {
             series_max: series_max.div_ceil(PER_CLASS),
             bytes_max: limits.bytes.div_ceil(PER_CLASS),
             drops_oldest: is_service,
             ..Write::default()
         };
-        let write = Write {
-            updates,
-            tick: self.tick,
-            ..empty
-        };
+        let write = Write { updates, tick: self.tick, ..empty };
         let reply = self.partitions.send(number, key, SeriesOp::Write(write)).await;
         if reply.as_ref().is_err_and(|error| error.is(&error::THROTTLING)) {
             // Old points must expire on a full disk too. An empty write is always admitted.
-            self.partitions
-                .send(number, Bytes::new(), SeriesOp::Write(empty))
-                .await?;
+            self.partitions.send(number, Bytes::new(), SeriesOp::Write(empty)).await?;
         }
         match reply? {
             reply if reply.is_out_of_session => Err(error::service_unavailable()),

@@ -60,10 +60,7 @@ async fn next(
     pager: &mut Pager<'_>,
 ) -> Result<Option<Places>> {
     let (records, more) = list_records(context, &table.view, places, max).await?;
-    let rest = records
-        .last()
-        .filter(|_| more)
-        .and_then(|last| places.after(last.place));
+    let rest = records.last().filter(|_| more).and_then(|last| places.after(last.place));
     let now = now_seconds(context);
     let mut gone = Vec::new();
     for record in records {

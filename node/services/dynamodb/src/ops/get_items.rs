@@ -70,10 +70,7 @@ async fn read_item(
     table.keys.check_key(key)?;
     let record = visible_record_at(context, &table.view, table.keys.place(key)).await?;
     let (item, now) = (record.item()?, now_seconds(context));
-    if item
-        .as_ref()
-        .is_some_and(|item| table.settings.has_expired(item, now))
-    {
+    if item.as_ref().is_some_and(|item| table.settings.has_expired(item, now)) {
         drop_records(context, &table.view, vec![record]).await;
         return Ok((0, None));
     }

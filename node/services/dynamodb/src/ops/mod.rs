@@ -71,12 +71,7 @@ async fn find_table(
     let view = view.ok_or_else(missing)?;
     let settings = view.settings.clone();
     let settings = settings.ok_or_else(|| unexpected_reply(&view.record))?;
-    Ok(Known {
-        table: table.clone(),
-        keys: settings.keys()?,
-        settings,
-        view,
-    })
+    Ok(Known { table: table.clone(), keys: settings.keys()?, settings, view })
 }
 
 /// Like `find_table`, but catches up with the catalog first.

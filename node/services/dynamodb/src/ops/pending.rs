@@ -116,10 +116,7 @@ pub(super) async fn forget_decision(context: &Context<'_>, pending: &PendingWrit
 /// Builds the record that stores a decision.
 pub(super) fn decision_record(context: &Context<'_>, committed: bool) -> TableItem {
     TableItem {
-        decision: Some(Decision {
-            committed,
-            at_seconds: now_seconds(context),
-        }),
+        decision: Some(Decision { committed, at_seconds: now_seconds(context) }),
         ..TableItem::default()
     }
 }

@@ -71,10 +71,7 @@ impl Record {
 
     /// A write that only asserts that this record is unchanged.
     pub(super) fn kept(&self) -> ItemWrite {
-        ItemWrite {
-            stays: true,
-            ..self.replaced(None)
-        }
+        ItemWrite { stays: true, ..self.replaced(None) }
     }
 }
 
@@ -89,18 +86,11 @@ pub(super) async fn read_record(
     table: &TableView,
     place: Place,
 ) -> Result<Record> {
-    let read = ReadItems {
-        key: Bytes::copy_from_slice(&place),
-        max: 1,
-        ..ReadItems::default()
-    };
+    let read = ReadItems { key: Bytes::copy_from_slice(&place), max: 1, ..ReadItems::default() };
     let found = find_items(context, table, ItemsOp::Read(read)).await?;
     match found.items.first() {
         Some(item) => Record::of(item),
-        None => Ok(Record {
-            place,
-            ..Record::default()
-        }),
+        None => Ok(Record { place, ..Record::default() }),
     }
 }
 
@@ -174,10 +164,7 @@ pub(super) async fn has_written(
     table: &TableView,
     token: &Token,
 ) -> Result<bool> {
-    let impossible = Record {
-        version: u64::MAX,
-        ..Record::default()
-    };
+    let impossible = Record { version: u64::MAX, ..Record::default() };
     Ok(write_once(context, table, vec![impossible.kept()], token).await? == Outcome::Done)
 }
 

@@ -61,9 +61,9 @@ pub(super) async fn delete_table(
     let description = table_description(context, &table).await?;
     let delete = CatalogOp::DeleteResource(table_key(&input.table));
     match context.catalog_answer(delete).await? {
-        CatalogAnswer::Done(_) => Ok(delete_table::Output {
-            table_description: description.deleted(),
-        }),
+        CatalogAnswer::Done(_) => {
+            Ok(delete_table::Output { table_description: description.deleted() })
+        }
         CatalogAnswer::Rejected(rejection)
             if rejection.reason() == RejectionReason::NoSuchResource =>
         {
@@ -78,23 +78,14 @@ pub(super) async fn describe_table(
     input: describe_table::Input,
 ) -> Result<describe_table::Output> {
     let table = current_table(context, &input.table).await?;
-    Ok(describe_table::Output {
-        table: table_description(context, &table).await?,
-    })
+    Ok(describe_table::Output { table: table_description(context, &table).await? })
 }
 
 /// Builds a table's API description.
 async fn table_description(context: &Context<'_>, table: &Known) -> Result<TableDescription> {
-    let nothing = ListItems {
-        first: vec![0; 16].into(),
-        last: vec![0; 16].into(),
-        max: 0,
-    };
+    let nothing = ListItems { first: vec![0; 16].into(), last: vec![0; 16].into(), max: 0 };
     let found = find_items(context, &table.view, ItemsOp::List(nothing)).await?;
-    let contents = Contents {
-        items: found.count,
-        bytes: found.bytes,
-    };
+    let contents = Contents { items: found.count, bytes: found.bytes };
     let (settings, created) = (table.settings.clone(), table.view.record.created_ms);
     Ok(TableDescription::new(&table.table, settings, created, contents))
 }
@@ -125,9 +116,7 @@ pub(super) async fn update_table(
     input: update_table::Input,
 ) -> Result<update_table::Output> {
     let table = change_table(context, &input.table, |settings| input.change(settings)).await?;
-    Ok(update_table::Output {
-        table_description: table_description(context, &table).await?,
-    })
+    Ok(update_table::Output { table_description: table_description(context, &table).await? })
 }
 
 /// Changes a table's settings and returns the updated table.

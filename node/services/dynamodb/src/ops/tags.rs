@@ -36,10 +36,7 @@ pub(super) async fn untag_resource(
     context: &Context<'_>,
     input: untag_resource::Input,
 ) -> Result<Done> {
-    let untag = UntagResource {
-        key: Some(table_key(&input.table)),
-        tag_keys: input.tag_keys,
-    };
+    let untag = UntagResource { key: Some(table_key(&input.table)), tag_keys: input.tag_keys };
     change(context, &input.table, CatalogOp::UntagResource(untag)).await
 }
 

@@ -82,10 +82,7 @@ async fn changes<'a>(
         let before = before.filter(|item| !known.settings.has_expired(item, now));
         let after = write.apply(&known.settings, before.as_ref());
         let after = after.map(|after| text(after.as_ref()));
-        bytes += after
-            .as_ref()
-            .map_or(0, Bytes::len)
-            .max(record.stored.attributes.len());
+        bytes += after.as_ref().map_or(0, Bytes::len).max(record.stored.attributes.len());
         outcomes.push(after.map(|attributes| {
             let (_, changes) = parts.entry(table).or_insert_with(|| (known, Vec::new()));
             changes.push(Change {
@@ -109,9 +106,7 @@ async fn changes<'a>(
         return Ok(None);
     }
     total?;
-    let reasons = outcomes
-        .iter()
-        .map(|outcome| Reason::of(outcome.as_ref().copied()));
+    let reasons = outcomes.iter().map(|outcome| Reason::of(outcome.as_ref().copied()));
     Err(transaction::canceled(&reasons.collect::<Result<Vec<_>>>()?))
 }
 
@@ -133,14 +128,9 @@ impl Change {
 
     /// The write that stores the change as pending, next to the item.
     fn prepare(&self, pending: &PendingWrite) -> ItemWrite {
-        let pending = PendingWrite {
-            attributes: self.attributes.clone(),
-            ..pending.clone()
-        };
-        self.record.replaced(Some(&TableItem {
-            pending: Some(pending),
-            ..self.record.stored.clone()
-        }))
+        let pending = PendingWrite { attributes: self.attributes.clone(), ..pending.clone() };
+        self.record
+            .replaced(Some(&TableItem { pending: Some(pending), ..self.record.stored.clone() }))
     }
 }
 
@@ -181,11 +171,7 @@ async fn commit(context: &Context<'_>, mut parts: Vec<Part<'_>>, token: &Token) 
         tracing::info!(%error, "a decided transaction will be completed later");
     }
     // Done without a decision: the home knew the token, and this attempt was rolled back.
-    Ok(if committed || is_done {
-        Outcome::Done
-    } else {
-        Outcome::Conflict
-    })
+    Ok(if committed || is_done { Outcome::Done } else { Outcome::Conflict })
 }
 
 /// Resolves all pending writes and deletes the decision.

@@ -77,10 +77,7 @@ async fn write_one(
         // A batch's writes wait concurrently, and must not all keep their items in memory.
         drop((before, after, record, stored));
         if is_nothing || write_records(context, &table.view, vec![write]).await? == Outcome::Done {
-            return Ok(WriteOutput {
-                attributes: answer,
-                consumed_capacity,
-            });
+            return Ok(WriteOutput { attributes: answer, consumed_capacity });
         }
     }
     Err(gives_up(context))
@@ -94,9 +91,7 @@ pub(super) async fn batch_write_item(
     let mut tables = Vec::new();
     for (table, writes) in &input.tables {
         let table = find_table(context, table, errors::no_such_table).await?;
-        let places = writes
-            .iter()
-            .map(|write| Ok(table.keys.place(&write.key(&table.keys)?)));
+        let places = writes.iter().map(|write| Ok(table.keys.place(&write.key(&table.keys)?)));
         let mut places = places.collect::<Result<Vec<_>>>()?;
         places.sort_unstable();
         if places.windows(2).any(|pair| pair[0] == pair[1]) {

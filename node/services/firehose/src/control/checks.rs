@@ -38,13 +38,7 @@ pub(super) fn settings(context: &Context<'_>, settings: &Settings, tags: &Tags) 
         )));
     }
     if let Some(query) = &settings.processing.query {
-        let made = context
-            .service
-            .config
-            .formats
-            .query(query)
-            .map_err(invalid)?
-            .names();
+        let made = context.service.config.formats.query(query).map_err(invalid)?.names();
         let used = BTreeSet::from_iter(settings.bucket.key_names(FROM_QUERY));
         if used != made.iter().map(String::as_str).collect() {
             return Err(invalid(format!(
@@ -61,26 +55,13 @@ pub(super) fn format(context: &Context<'_>, mut settings: Settings, tags: &Tags)
     let Some(conversion) = settings.conversion.take() else {
         return Ok(());
     };
-    let (backend, role) = (
-        context.backend,
-        session(context, &settings, &conversion.role_arn)?,
-    );
+    let (backend, role) = (context.backend, session(context, &settings, &conversion.role_arn)?);
     let columns =
         node_glue::columns(&backend.access, &backend.catalog, &role, &conversion.table)
             .map_err(|error| invalid(format!("The schema cannot be read. {}", error.message())))?;
     let (reader, format) = (conversion.reader, conversion.format);
-    let encoding = Encoding::Table {
-        columns,
-        reader,
-        format,
-    };
-    context
-        .service
-        .config
-        .formats
-        .encoder(&encoding)
-        .map(drop)
-        .map_err(invalid)
+    let encoding = Encoding::Table { columns, reader, format };
+    context.service.config.formats.encoder(&encoding).map(drop).map_err(invalid)
 }
 
 /// The number of open shards in a source that its role may describe.
@@ -89,12 +70,7 @@ pub(super) fn open_shards(
     settings: &Settings,
     source: &KinesisSource,
 ) -> Result<usize> {
-    let missing = || {
-        invalid(format!(
-            "The Kinesis stream {} does not exist.",
-            source.stream_arn
-        ))
-    };
+    let missing = || invalid(format!("The Kinesis stream {} does not exist.", source.stream_arn));
     let arn = Arn::parse(&source.stream_arn).filter(|arn| arn.service == "kinesis");
     let arn = arn.ok_or_else(missing)?;
     let role = session(context, settings, &source.role_arn)?;
@@ -106,11 +82,7 @@ pub(super) fn open_shards(
         resource_type: ResourceType::Stream.into(),
         account: arn.account.to_owned(),
         region: arn.region.to_owned(),
-        name: arn
-            .resource
-            .strip_prefix("stream/")
-            .ok_or_else(missing)?
-            .to_owned(),
+        name: arn.resource.strip_prefix("stream/").ok_or_else(missing)?.to_owned(),
     };
     let count = context.backend.catalog.read(|c| {
         let shards = c.resource(&key)?.stream.as_ref()?.shards.iter();
@@ -123,8 +95,6 @@ fn session(context: &Context<'_>, settings: &Settings, role: &str) -> Result<Req
     let (access, catalog) = (&context.backend.access, &context.backend.catalog);
     // Terraform retries when it sees the first sentence.
     node_iam::service_session(access, catalog, PRINCIPAL, &settings.arn, role).ok_or_else(|| {
-        invalid(format!(
-            "Firehose is unable to assume role {role}. It must trust {PRINCIPAL}."
-        ))
+        invalid(format!("Firehose is unable to assume role {role}. It must trust {PRINCIPAL}."))
     })
 }

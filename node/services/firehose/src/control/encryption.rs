@@ -44,9 +44,7 @@ pub(super) async fn usable_key(
         None | Some((KeyType::AwsOwnedCmk, None)) => (OWNED_KEY, None),
         Some((KeyType::CustomerManagedCmk, Some(arn))) => (arn, Some(&context.requester)),
         _ => {
-            return Err(errors::invalid(
-                "KeyARN and CUSTOMER_MANAGED_CMK require each other.",
-            ));
+            return Err(errors::invalid("KeyARN and CUSTOMER_MANAGED_CMK require each other."));
         }
     };
     let encryption = Encryption::new(key, stream.arn.clone(), None);
@@ -64,11 +62,7 @@ pub(super) fn description(key: Option<String>) -> DeliveryStreamEncryptionConfig
         Some(OWNED_KEY) => (Enabled, Some(KeyType::AwsOwnedCmk), None),
         Some(_) => (Enabled, Some(KeyType::CustomerManagedCmk), key),
     };
-    DeliveryStreamEncryptionConfiguration {
-        key_arn,
-        key_type,
-        status: Some(status),
-    }
+    DeliveryStreamEncryptionConfiguration { key_arn, key_type, status: Some(status) }
 }
 
 async fn set_key(context: &Context<'_>, name: &str, key: Option<String>) -> Result {

@@ -28,10 +28,8 @@ pub(crate) async fn create_delivery_stream(
     input: CreateDeliveryStreamInput,
 ) -> Result<CreateDeliveryStreamOutput> {
     let name = &input.delivery_stream_name;
-    let (key, resource) = (
-        stored::key(&context.call.caller, name),
-        format!("deliverystream/{name}"),
-    );
+    let (key, resource) =
+        (stored::key(&context.call.caller, name), format!("deliverystream/{name}"));
     let arn = Arn::new("firehose", &key.region, &key.account, &resource).to_string();
     let destination = Destination::of_request(&input)?;
     context.catch_up().await?;
@@ -55,24 +53,14 @@ pub(crate) async fn create_delivery_stream(
         partitions =
             checks::open_shards(context, &settings, source)?.div_ceil(SHARDS_PER_PARTITION);
         let start = workers::source::ends(context.backend, &source.stream_arn).await?;
-        complete.insert(
-            stored::SOURCE_START.to_owned(),
-            serde_json::json!(start).to_string(),
-        );
+        complete.insert(stored::SOURCE_START.to_owned(), serde_json::json!(start).to_string());
     } else if let Some(direct) = input.direct_put_source_configuration {
-        complete.insert(
-            THROUGHPUT_HINT.to_owned(),
-            direct.throughput_hint_in_mbs.to_string(),
-        );
+        complete.insert(THROUGHPUT_HINT.to_owned(), direct.throughput_hint_in_mbs.to_string());
         partitions = (direct.throughput_hint_in_mbs as usize).div_ceil(HINT_PER_PARTITION);
     }
     let partitions = partitions.clamp(1, FIRST_PARTITIONS_MAX) as u32;
     complete.insert(FIRST_PARTITIONS.to_owned(), partitions.to_string());
-    Stored {
-        settings,
-        destination,
-    }
-    .write(&mut complete);
+    Stored { settings, destination }.write(&mut complete);
 
     let message = format!("Firehose {name} under accountId {} already exists", key.account);
     let exists = || ApiError::new(&specs::RESOURCE_IN_USE, message.clone());
@@ -87,9 +75,7 @@ pub(crate) async fn create_delivery_stream(
     };
     let invocation = context.invocation.clone();
     create_once_free(context, invocation, command, exists, service_unavailable).await?;
-    Ok(CreateDeliveryStreamOutput {
-        delivery_stream_arn: Some(arn),
-    })
+    Ok(CreateDeliveryStreamOutput { delivery_stream_arn: Some(arn) })
 }
 
 pub(crate) async fn describe_delivery_stream(
@@ -97,16 +83,12 @@ pub(crate) async fn describe_delivery_stream(
     input: DescribeDeliveryStreamInput,
 ) -> Result<DescribeDeliveryStreamOutput> {
     let record = current(context, &input.delivery_stream_name).await?;
-    let Stored {
-        settings,
-        destination,
-    } = Stored::read(&record)?;
+    let Stored { settings, destination } = Stored::read(&record)?;
     let source = SourceDescription {
-        direct_put_source_description: record.attributes.get(THROUGHPUT_HINT).map(|hint| {
-            DirectPutSourceDescription {
-                throughput_hint_in_mbs: hint.parse().ok(),
-            }
-        }),
+        direct_put_source_description: record
+            .attributes
+            .get(THROUGHPUT_HINT)
+            .map(|hint| DirectPutSourceDescription { throughput_hint_in_mbs: hint.parse().ok() }),
         kinesis_stream_source_description: settings.source.map(|source| {
             KinesisStreamSourceDescription {
                 kinesis_stream_arn: Some(source.stream_arn),
@@ -147,10 +129,7 @@ pub(crate) async fn list_delivery_streams(
             .filter_map(|record| Some(record.key.as_ref()?.name.clone()));
         page::take(names, input.limit.unwrap_or(10) as usize)
     });
-    Ok(ListDeliveryStreamsOutput {
-        delivery_stream_names,
-        has_more_delivery_streams,
-    })
+    Ok(ListDeliveryStreamsOutput { delivery_stream_names, has_more_delivery_streams })
 }
 
 pub(crate) async fn update_destination(
@@ -165,30 +144,20 @@ pub(crate) async fn update_destination(
             return Err(ApiError::new(&specs::CONCURRENT_MODIFICATION, message));
         }
         if input.destination_id != DESTINATION_ID {
-            return Err(invalid(format!(
-                "Destination Id {} not found",
-                input.destination_id
-            )));
+            return Err(invalid(format!("Destination Id {} not found", input.destination_id)));
         }
         let destination = stream.destination.updated(&update)?;
         let mut settings = destination.settings(old.clone())?;
         // Buffered records would have no partition keys, or no place for them.
         if settings.processing.partitioned != old.processing.partitioned {
-            return Err(invalid(
-                "Dynamic Partitioning cannot be switched on or off by an update.",
-            ));
+            return Err(invalid("Dynamic Partitioning cannot be switched on or off by an update."));
         }
         if old.backup.is_some() && old.endpoint.is_none() && settings.backup.is_none() {
-            return Err(invalid(
-                "The source backup of an S3 destination cannot be disabled.",
-            ));
+            return Err(invalid("The source backup of an S3 destination cannot be disabled."));
         }
         checks::settings(context, &settings, tags)?;
         settings.version += 1;
-        *stream = Stored {
-            settings,
-            destination,
-        };
+        *stream = Stored { settings, destination };
         Ok(())
     })
     .await
@@ -218,24 +187,17 @@ fn source(input: &CreateDeliveryStreamInput, start_ms: u64) -> Result<Option<Kin
         || input.msk_source_configuration.is_some()
         || input.database_source_configuration.is_some()
     {
-        return Err(invalid(
-            "Only the sources DirectPut and KinesisStreamAsSource are supported.",
-        ));
+        return Err(invalid("Only the sources DirectPut and KinesisStreamAsSource are supported."));
     }
-    match (
-        kind,
-        &input.kinesis_stream_source_configuration,
-        &input.direct_put_source_configuration,
-    ) {
+    match (kind, &input.kinesis_stream_source_configuration, &input.direct_put_source_configuration)
+    {
         (DirectPut, None, _) => Ok(None),
         (KinesisStreamAsSource, Some(given), None) => Ok(Some(KinesisSource {
             stream_arn: given.kinesis_stream_arn.clone(),
             role_arn: given.role_arn.clone(),
             start_ms,
         })),
-        _ => Err(invalid(format!(
-            "The source configuration does not match the type {kind}."
-        ))),
+        _ => Err(invalid(format!("The source configuration does not match the type {kind}."))),
     }
 }
 

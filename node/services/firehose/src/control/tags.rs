@@ -19,24 +19,13 @@ pub(crate) async fn tag_delivery_stream(
     context: &Context<'_>,
     input: TagDeliveryStreamInput,
 ) -> Result {
-    let (record, tags) = (
-        current(context, &input.delivery_stream_name).await?,
-        by_key(input.tags)?,
-    );
+    let (record, tags) =
+        (current(context, &input.delivery_stream_name).await?, by_key(input.tags)?);
     if tags.contains_key(Settings::FORMAT_TAG) {
         checks::format(context, Stored::read(&record)?.settings, &tags)?;
     }
-    let command = TagResource {
-        key: record.key,
-        tags,
-        tags_max: TAGS_MAX,
-    };
-    execute(
-        context,
-        &input.delivery_stream_name,
-        CatalogOp::TagResource(command),
-    )
-    .await
+    let command = TagResource { key: record.key, tags, tags_max: TAGS_MAX };
+    execute(context, &input.delivery_stream_name, CatalogOp::TagResource(command)).await
 }
 
 pub(crate) async fn untag_delivery_stream(
@@ -44,44 +33,25 @@ pub(crate) async fn untag_delivery_stream(
     input: UntagDeliveryStreamInput,
 ) -> Result {
     let key = current(context, &input.delivery_stream_name).await?.key;
-    let command = UntagResource {
-        key,
-        tag_keys: input.tag_keys,
-    };
-    execute(
-        context,
-        &input.delivery_stream_name,
-        CatalogOp::UntagResource(command),
-    )
-    .await
+    let command = UntagResource { key, tag_keys: input.tag_keys };
+    execute(context, &input.delivery_stream_name, CatalogOp::UntagResource(command)).await
 }
 
 pub(crate) async fn list_tags_for_delivery_stream(
     context: &Context<'_>,
     input: ListTagsForDeliveryStreamInput,
 ) -> Result<ListTagsForDeliveryStreamOutput> {
-    let all = current(context, &input.delivery_stream_name)
-        .await?
-        .tags
-        .into_iter();
+    let all = current(context, &input.delivery_stream_name).await?.tags.into_iter();
     let later = all.filter(|(key, _)| Some(key) > input.exclusive_start_tag_key.as_ref());
-    let tags = later.map(|(key, value)| Tag {
-        key,
-        value: Some(value),
-    });
+    let tags = later.map(|(key, value)| Tag { key, value: Some(value) });
     let (tags, has_more_tags) = page::take(tags, input.limit.unwrap_or(TAGS_MAX) as usize);
-    Ok(ListTagsForDeliveryStreamOutput {
-        tags,
-        has_more_tags,
-    })
+    Ok(ListTagsForDeliveryStreamOutput { tags, has_more_tags })
 }
 
 /// The tags of a request. With a repeated key, a policy could see another value than is stored.
 pub(super) fn by_key(given: Vec<Tag>) -> Result<Tags> {
     const RULES: Pass = &[(Rule::DistinctKeys, |_| errors::invalid("A tag key occurs twice."))];
-    let pairs = given
-        .into_iter()
-        .map(|tag| (tag.key, tag.value.unwrap_or_default()));
+    let pairs = given.into_iter().map(|tag| (tag.key, tag.value.unwrap_or_default()));
     tags::check(&[RULES], pairs, "")
 }
 
@@ -90,10 +60,9 @@ async fn execute(context: &Context<'_>, name: &str, op: CatalogOp) -> Result {
         return Ok(Done {});
     };
     Err(match rejection.reason() {
-        RejectionReason::TooManyTags => ApiError::new(
-            &specs::LIMIT_EXCEEDED,
-            format!("A stream has at most {TAGS_MAX} tags."),
-        ),
+        RejectionReason::TooManyTags => {
+            ApiError::new(&specs::LIMIT_EXCEEDED, format!("A stream has at most {TAGS_MAX} tags."))
+        }
         _ => errors::not_found(&context.call.caller, name),
     })
 }

@@ -32,18 +32,11 @@ impl Job {
         let (engine, settings) = (&self.engine, &self.stream.settings);
         let endpoint = settings.endpoint.as_ref().ok_or_else(interrupted)?;
         let data: Vec<Bytes> = batch.records.iter().map(|record| record.data.clone()).collect();
-        let (id, count) = (
-            MessageId(intent.id.to_be_bytes()).to_string(),
-            batch.portion.records,
-        );
-        let sent = engine
-            .endpoints
-            .send(endpoint, &settings.arn, &id, now_ms(&self.group), &data);
+        let (id, count) = (MessageId(intent.id.to_be_bytes()).to_string(), batch.portion.records);
+        let sent = engine.endpoints.send(endpoint, &settings.arn, &id, now_ms(&self.group), &data);
         let Err(refusal) = sent.await else {
             self.finish(batch.portion, Entries::default()).await?;
-            engine
-                .totals
-                .count(&self.stream, |totals| totals.delivered += count);
+            engine.totals.count(&self.stream, |totals| totals.delivered += count);
             self.meter().delivered(self.stage, count, batch.portion.bytes);
             return Ok(());
         };

@@ -45,9 +45,7 @@ impl Job {
             }
             None => {
                 let plan = self.plan()?;
-                *rest = self
-                    .survey(u64::MAX, self.stream.buffering(self.stage).bytes)
-                    .await?;
+                *rest = self.survey(u64::MAX, self.stream.buffering(self.stage).bytes).await?;
                 if rest.directories.len() == DIRECTORIES_MAX {
                     let error =
                         failed(format!("A flush ended at {DIRECTORIES_MAX} dynamic partitions."));
@@ -73,10 +71,7 @@ impl Job {
         // The endpoint's secrets are not needed here.
         settings.endpoint = None;
         settings.bucket = self.bucket().ok_or_else(interrupted)?;
-        let encoding = match settings
-            .conversion
-            .as_ref()
-            .filter(|_| self.stage == Stage::Delivery)
+        let encoding = match settings.conversion.as_ref().filter(|_| self.stage == Stage::Delivery)
         {
             Some(conversion) => {
                 let role = self.engine.session(&self.stream, &conversion.role_arn)?;
@@ -128,12 +123,7 @@ impl Job {
                     let indexes = record.index..record.index;
                     directories.insert(
                         name.to_owned(),
-                        Directory {
-                            indexes,
-                            oldest_ms: u64::MAX,
-                            records: 0,
-                            memory_bytes: 0,
-                        },
+                        Directory { indexes, oldest_ms: u64::MAX, records: 0, memory_bytes: 0 },
                     );
                 }
                 let Some(directory) = directories.get_mut(name) else {
@@ -147,11 +137,7 @@ impl Job {
                 true
             })
             .await?;
-        Ok(Unwritten {
-            id: 0,
-            portion,
-            directories,
-        })
+        Ok(Unwritten { id: 0, portion, directories })
     }
 
     /// Writes the directories' objects, and removes each directory when it is done.
@@ -162,9 +148,7 @@ impl Job {
     ) -> Result<()> {
         let plan = intent.plan.clone().ok_or_else(interrupted)?;
         let flush = Arc::new(Flush {
-            role: self
-                .engine
-                .session(&self.stream, &plan.settings.bucket.role_arn)?,
+            role: self.engine.session(&self.stream, &plan.settings.bucket.role_arn)?,
             job: self.clone(),
             id: intent.id,
             began_ms: intent.began_ms,

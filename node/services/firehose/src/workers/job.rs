@@ -83,12 +83,7 @@ impl Job {
     /// Commits a new flush of the records before `end`.
     pub(super) async fn begin(&mut self, end: u64, plan: Option<Plan>) -> Result<Intent> {
         let id = u128::from_be_bytes(random_id(&self.engine.env).0);
-        let intent = Intent {
-            end,
-            id,
-            began_ms: now_ms(&self.group),
-            plan,
-        };
+        let intent = Intent { end, id, began_ms: now_ms(&self.group), plan };
         self.record(&intent).await?;
         Ok(intent)
     }
@@ -109,17 +104,8 @@ impl Job {
 
     async fn advance(&self, done: Option<Portion>, intent: Bytes, results: Entries) -> Result<()> {
         let (stage, revision) = (self.stage.into(), self.cursor.revision);
-        commit(
-            &self.group,
-            ShardOp::Advance(Advance {
-                stage,
-                revision,
-                done,
-                intent,
-                results,
-            }),
-        )
-        .await
+        commit(&self.group, ShardOp::Advance(Advance { stage, revision, done, intent, results }))
+            .await
     }
 
     /// Drops the records that are older than the retention. A flush is dropped only as a whole.
@@ -129,16 +115,12 @@ impl Job {
         if self.cursor.oldest_ms >= cutoff_ms {
             return Ok(());
         }
-        let old = self
-            .scan(u64::MAX, |record| record.arrived_ms < cutoff_ms)
-            .await?;
+        let old = self.scan(u64::MAX, |record| record.arrived_ms < cutoff_ms).await?;
         if old.records == 0 || self.intent()?.is_some_and(|intent| intent.end > old.end) {
             return Ok(());
         }
         self.finish(old, Entries::default()).await?;
-        self.engine
-            .totals
-            .count(&self.stream, |totals| totals.expired += old.records);
+        self.engine.totals.count(&self.stream, |totals| totals.expired += old.records);
         let (stream, records) = (&self.stream.settings.arn, old.records);
         tracing::error!(stream, records, "dropped records that could not be delivered");
         Ok(())
@@ -219,10 +201,7 @@ impl Job {
         let encryption = open(&self.engine.sealer, None, &mut stored).await?;
         Ok(Batch {
             portion,
-            records: stored
-                .iter()
-                .map(|record| label::record(self.group.id(), record))
-                .collect(),
+            records: stored.iter().map(|record| label::record(self.group.id(), record)).collect(),
             encryption: self.stream.encryption().or(encryption),
         })
     }
@@ -230,10 +209,7 @@ impl Job {
 
 /// A copy of a record that does not keep its block in memory.
 pub(super) fn detached(record: &shard::Record) -> shard::Record {
-    shard::Record {
-        data: Bytes::copy_from_slice(&record.data),
-        ..record.clone()
-    }
+    shard::Record { data: Bytes::copy_from_slice(&record.data), ..record.clone() }
 }
 
 /// Decrypts records. Returns the key of the last one that was encrypted.
@@ -247,10 +223,7 @@ pub(super) async fn open(
     let mut opener = sealer.opener(None, reader);
     for record in records {
         if record.is_envelope {
-            opener
-                .open(&mut record.data)
-                .await
-                .map_err(|error| KEY_ERRORS.of(&error))?;
+            opener.open(&mut record.data).await.map_err(|error| KEY_ERRORS.of(&error))?;
         }
     }
     Ok(encryption)

@@ -111,9 +111,9 @@ impl Engine {
         let role = self.session(stream, role_arn)?;
         match self.access.check(&role, action, target, &Keys::default()) {
             Ok(()) => Ok(role),
-            Err(_) => Err(failed(format!(
-                "The role {role_arn} is not authorized to perform {action}."
-            ))),
+            Err(_) => {
+                Err(failed(format!("The role {role_arn} is not authorized to perform {action}.")))
+            }
         }
     }
 
@@ -149,9 +149,7 @@ impl Engine {
 /// Commits a command in a buffer that this node leads.
 async fn commit(group: &Group, op: ShardOp) -> Result<()> {
     let reply = tokio::time::timeout(TIMEOUT, group.propose(ShardCommand::own(op))).await;
-    let reply = reply
-        .ok()
-        .and_then(|reply| reply.ok()?.into_message::<ShardReply>()?.answer);
+    let reply = reply.ok().and_then(|reply| reply.ok()?.into_message::<ShardReply>()?.answer);
     match reply {
         Some(ShardAnswer::Done(_)) => Ok(()),
         _ => Err(interrupted()),
@@ -159,9 +157,7 @@ async fn commit(group: &Group, op: ShardOp) -> Result<()> {
 }
 
 fn buffer(group: &Group) -> Option<Buffer> {
-    group
-        .replica()
-        .read(|machine| machine.as_shard()?.buffer().cloned())
+    group.replica().read(|machine| machine.as_shard()?.buffer().cloned())
 }
 
 fn now_ms(group: &Group) -> u64 {

@@ -60,11 +60,7 @@ impl Flush {
         let mut writer = Writer {
             flush: self.clone(),
             name: name.to_owned(),
-            unread: if held.is_some() {
-                0..0
-            } else {
-                directory.indexes.clone()
-            },
+            unread: if held.is_some() { 0..0 } else { directory.indexes.clone() },
             held,
             opened: Vec::new(),
             encoder: Some(job.engine.config.formats.encoder(encoding).map_err(failed)?),
@@ -83,10 +79,7 @@ impl Flush {
             let body = Body::Stream(pieces.boxed());
             let contents = match job.stage {
                 Stage::Errors => Contents::Errors(name),
-                _ => Contents::Records {
-                    partition: name,
-                    extension: encoding.extension(),
-                },
+                _ => Contents::Records { partition: name, extension: encoding.extension() },
             };
             let key = self.key(contents, directory.oldest_ms, 2 * directory.indexes.start);
             self.put(&key, encoding.content_encoding(), body).await?;
@@ -122,10 +115,7 @@ impl Flush {
     ) -> Result<()> {
         // The lines must be the same in each attempt, so only the last error has the details.
         let failure = Failure::new("S3.KeyRejected", &format!("Cannot write to the prefix {name}"));
-        let attempts = Attempts {
-            made: 1,
-            ended_ms: self.began_ms,
-        };
+        let attempts = Attempts { made: 1, ended_ms: self.began_ms };
         let (job, mut unread, mut lines) = (&self.job, directory.indexes.clone(), Vec::new());
         while !unread.is_empty() {
             let mut records = job.read(&mut unread).await?.records;
@@ -140,15 +130,12 @@ impl Flush {
                         directory.oldest_ms,
                         2 * stored.index + 1,
                     );
-                    self.put(&key, None, Body::Whole(std::mem::take(&mut lines).into()))
-                        .await?;
+                    self.put(&key, None, Body::Whole(std::mem::take(&mut lines).into())).await?;
                 }
                 tokio::task::consume_budget().await;
             }
         }
-        job.engine
-            .totals
-            .count(&job.stream, |totals| totals.failed += directory.records);
+        job.engine.totals.count(&job.stream, |totals| totals.failed += directory.records);
         job.engine.report(&job.group, &job.stream, error).await;
         Ok(())
     }
@@ -157,12 +144,7 @@ impl Flush {
     /// plus one for error lines.
     fn key(&self, contents: Contents<'_>, oldest_ms: u64, number: u64) -> String {
         let settings = &self.plan.settings;
-        settings.object_key(
-            &settings.bucket,
-            contents,
-            oldest_ms,
-            self.id ^ u128::from(number),
-        )
+        settings.object_key(&settings.bucket, contents, oldest_ms, self.id ^ u128::from(number))
     }
 
     async fn put(
@@ -177,12 +159,7 @@ impl Flush {
             content_encoding.map(|name| (CONTENT_ENCODING, HeaderValue::from_static(name))),
         );
         let bucket = &self.plan.settings.bucket.name;
-        self.job
-            .engine
-            .objects
-            .put(&self.role, bucket, key, headers, body)
-            .await
-            .map(drop)
+        self.job.engine.objects.put(&self.role, bucket, key, headers, body).await.map(drop)
     }
 }
 
@@ -252,19 +229,12 @@ impl Writer {
 
     async fn reject(&mut self, stored: &Record, failure: &ConversionFailure) -> Result<()> {
         let flush = &self.flush;
-        let conversion = flush
-            .plan
-            .settings
-            .conversion
-            .as_ref()
-            .ok_or_else(|| failed(&failure.message))?;
+        let conversion =
+            flush.plan.settings.conversion.as_ref().ok_or_else(|| failed(&failure.message))?;
         let record = label::record(flush.job.group.id(), stored);
         let (_, lines) = self.errors.get_or_insert_with(|| {
             let contents = Contents::Errors("format-conversion-failed");
-            (
-                flush.key(contents, record.arrival_ms, 2 * stored.index + 1),
-                Vec::new(),
-            )
+            (flush.key(contents, record.arrival_ms, 2 * stored.index + 1), Vec::new())
         });
         lines.extend_from_slice(&conversion_error_line(
             &record,

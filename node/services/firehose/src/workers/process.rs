@@ -22,14 +22,11 @@ impl Job {
     pub(super) async fn process(&self) -> Result<()> {
         let (engine, settings) = (&self.engine, &self.stream.settings);
         let function = settings.processing.function.as_ref();
-        let role = function
-            .map(|own| engine.session(&self.stream, &own.role_arn))
-            .transpose()?;
+        let role = function.map(|own| engine.session(&self.stream, &own.role_arn)).transpose()?;
         let mut records_max = RECORDS_MAX;
         loop {
-            let batch = self
-                .batch(u64::MAX, records_max, self.stream.buffering(self.stage).bytes)
-                .await?;
+            let batch =
+                self.batch(u64::MAX, records_max, self.stream.buffering(self.stage).bytes).await?;
             let results = engine.processor.process(
                 settings,
                 role.as_ref(),
@@ -45,10 +42,7 @@ impl Job {
                         "Processing.ResultTooLarge",
                         "The record's parts are too large together.",
                     );
-                    let attempts = Attempts {
-                        made: 1,
-                        ended_ms: now_ms(&self.group),
-                    };
+                    let attempts = Attempts { made: 1, ended_ms: now_ms(&self.group) };
                     let line = error_line(record, &failure, None, attempts);
                     vec![error_entry("processing-failed", record.arrival_ms, line)]
                 }
@@ -65,20 +59,12 @@ impl Job {
 
 /// The entries for results, unless they are too large.
 fn entries(results: Vec<Processed>, are_encrypted: bool) -> Option<Vec<RecordEntry>> {
-    let overhead = if are_encrypted {
-        ENVELOPE_BYTES
-    } else {
-        RECORD_OVERHEAD as usize
-    };
+    let overhead = if are_encrypted { ENVELOPE_BYTES } else { RECORD_OVERHEAD as usize };
     let (mark, mut bytes) = (Stage::mark([Stage::Delivery]), 0);
     let entry = |result| {
         let entry = match result {
             Processed::Ok { record, partition } => label::entry(mark, &partition, record),
-            Processed::Failed {
-                kind,
-                arrival_ms,
-                line,
-            } => error_entry(kind, arrival_ms, line),
+            Processed::Failed { kind, arrival_ms, line } => error_entry(kind, arrival_ms, line),
         };
         bytes += entry.partition_key.len() + entry.data.len() + overhead;
         (bytes <= RESULT_BYTES_MAX).then_some(entry)
@@ -91,10 +77,6 @@ pub(super) fn error_entry(kind: &str, arrival_ms: u64, line: Bytes) -> RecordEnt
     label::entry(
         Stage::mark([Stage::Errors]),
         kind,
-        Record {
-            data: line,
-            arrival_ms,
-            ..Record::default()
-        },
+        Record { data: line, arrival_ms, ..Record::default() },
     )
 }

@@ -29,11 +29,7 @@ impl Shares {
             let mut all = self.0.lock();
             all.retain(|_, share| share.strong_count() > 0);
             let slot = all.entry((account.to_owned(), is_small)).or_default();
-            let total = if is_small {
-                SMALL_JOBS_BYTES
-            } else {
-                LARGE_JOBS_BYTES
-            };
+            let total = if is_small { SMALL_JOBS_BYTES } else { LARGE_JOBS_BYTES };
             let share = slot.upgrade().unwrap_or_else(|| Arc::new(Semaphore::new(total)));
             *slot = Arc::downgrade(&share);
             share

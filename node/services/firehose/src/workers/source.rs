@@ -62,10 +62,7 @@ impl Worker for Source {
         let group = self.0.groups.get(turn.group)?;
         let stream = self.stream(&group)?;
         let buffer = buffer(&group).unwrap_or_default();
-        if buffer
-            .pending()
-            .all(|(_, cursor)| cursor.bytes < BACKLOG_BYTES_MAX)
-        {
+        if buffer.pending().all(|(_, cursor)| cursor.bytes < BACKLOG_BYTES_MAX) {
             match self.poll(turn, &group, &stream).await {
                 Ok(true) => return Some(Duration::ZERO),
                 Ok(false) => {}
@@ -102,9 +99,7 @@ impl Source {
         )?;
         let mut copies = Vec::new();
         for shard in kinesis.record.stream.iter().flat_map(|stream| &stream.shards) {
-            let imported = group
-                .replica()
-                .read(|m| Some(m.as_shard()?.imported(shard.group)));
+            let imported = group.replica().read(|m| Some(m.as_shard()?.imported(shard.group)));
             let question = ReadRecords {
                 from: imported
                     .max(stream.view.source_start.get(&shard.group).copied())
@@ -120,10 +115,7 @@ impl Source {
                 copies.push(self.copy(turn, stream, &role, (shard, partition), question));
             }
         }
-        join_all(copies)
-            .await
-            .into_iter()
-            .try_fold(false, |more, copied| Ok(more | copied?))
+        join_all(copies).await.into_iter().try_fold(false, |more, copied| Ok(more | copied?))
     }
 
     /// Copies a shard's next records. Returns whether it has more.
@@ -146,10 +138,7 @@ impl Source {
         if missed > 0 {
             // A record that waits for no stage moves the position, so the gap counts once.
             let nothing = label::entry(Stage::mark([]), "", Record::default());
-            let entries = Entries {
-                records: vec![nothing],
-                are_envelopes: false,
-            };
+            let entries = Entries { records: vec![nothing], are_envelopes: false };
             self.import(turn, shard, vec![first], entries).await?;
             engine.totals.count(stream, |totals| totals.expired += missed);
             let shard = ShardId(shard.number);
@@ -167,11 +156,7 @@ impl Source {
         let count = read.records.len() as u64;
         let bytes = read.records.iter().map(|record| record.data.len() as u64).sum();
         let numbers = read.records.iter().map(|record| record.index + 1).collect();
-        let records = read
-            .records
-            .into_iter()
-            .map(|record| entry(stream, shard, record))
-            .collect();
+        let records = read.records.into_iter().map(|record| entry(stream, shard, record)).collect();
         let entries = inlet::seal(&engine.sealer, encryption, records).await?;
         self.import(turn, shard, numbers, entries).await?;
         engine.totals.count(stream, |totals| totals.records_in += count);
@@ -191,12 +176,7 @@ impl Source {
         numbers: Vec<u64>,
         entries: Entries,
     ) -> Result<()> {
-        let import = Import {
-            origin: shard.group,
-            ended_before: 0,
-            numbers,
-            entries,
-        };
+        let import = Import { origin: shard.group, ended_before: 0, numbers, entries };
         // The router applies admission control.
         let reply = self.0.internal.shard(turn.group, ShardOp::Import(import)).await;
         reply.map(drop).map_err(|_| interrupted())
@@ -221,10 +201,7 @@ pub(crate) async fn ends(backend: &Backend, stream_arn: &str) -> Result<stored::
 
 /// The delivery streams that read a stream of their account, with the positions that this node has.
 pub fn stream_readers(backend: &Backend, arn: &str, shards: &[ShardRecord]) -> Vec<StreamReader> {
-    let Some(Arn {
-        account, region, ..
-    }) = Arn::parse(arn)
-    else {
+    let Some(Arn { account, region, .. }) = Arn::parse(arn) else {
         return Vec::new();
     };
     let first = ResourceKey {
@@ -233,36 +210,19 @@ pub fn stream_readers(backend: &Backend, arn: &str, shards: &[ShardRecord]) -> V
         region: region.to_owned(),
         name: String::new(),
     };
-    let keys: Vec<_> = backend.catalog.read(|c| {
-        c.resources(&first, None)
-            .filter_map(|one| one.key.clone())
-            .collect()
-    });
+    let keys: Vec<_> = backend
+        .catalog
+        .read(|c| c.resources(&first, None).filter_map(|one| one.key.clone()).collect());
     let readers = keys.into_iter().filter_map(|key| {
         let Stream { view, settings } = Stream::new(backend.catalog.resource_here(&key)?)?;
-        settings
-            .source
-            .as_ref()
-            .filter(|source| source.stream_arn == arn)?;
+        settings.source.as_ref().filter(|source| source.stream_arn == arn)?;
         let positions = shards.iter().filter_map(|shard| {
             let buffer = backend.groups.get(reader_of(&view.record, shard))?;
-            let imported = buffer
-                .replica()
-                .read(|m| Some(m.as_shard()?.imported(shard.group)));
+            let imported = buffer.replica().read(|m| Some(m.as_shard()?.imported(shard.group)));
             let next = imported.max(view.source_start.get(&shard.group).copied())?;
-            Some((
-                shard.number,
-                Progress {
-                    next,
-                    ..Progress::default()
-                },
-            ))
+            Some((shard.number, Progress { next, ..Progress::default() }))
         });
-        Some(StreamReader {
-            name: key.name,
-            detail: None,
-            shards: positions.collect(),
-        })
+        Some(StreamReader { name: key.name, detail: None, shards: positions.collect() })
     });
     readers.collect()
 }
@@ -272,19 +232,14 @@ fn find<'a>(
     arn: &'a str,
 ) -> Option<(Arn<'a>, Arc<View<node_kinesis::Stream>>)> {
     let arn = Arn::parse(arn)?;
-    Some((
-        arn,
-        catalog.resource_at(arn, arn.resource.strip_prefix("stream/")?)?,
-    ))
+    Some((arn, catalog.resource_at(arn, arn.resource.strip_prefix("stream/")?)?))
 }
 
 /// The partition that reads a shard: one of the first ones, or one that is older than the shard.
 /// Group ids only rise, so later growth does not change the choice.
 fn reader_of(stream: &ResourceRecord, shard: &ShardRecord) -> GroupId {
-    let first = stream
-        .attributes
-        .get(stored::FIRST_PARTITIONS)
-        .and_then(|count| count.parse().ok());
+    let first =
+        stream.attributes.get(stored::FIRST_PARTITIONS).and_then(|count| count.parse().ok());
     let older = stream.partitions.partition_point(|group| *group < shard.group);
     GroupId(stream.partitions[shard.number as usize % older.max(first.unwrap_or(1))])
 }
@@ -309,12 +264,8 @@ fn entry(stream: &Stream, shard: &ShardRecord, stored: shard::Record) -> RecordE
         sequence_number: sequence_number.to_string(),
         partition_key: stored.partition_key,
     }));
-    let record = Record {
-        data: stored.data,
-        arrival_ms: stored.arrived_ms,
-        kinesis,
-        ..Record::default()
-    };
+    let record =
+        Record { data: stored.data, arrival_ms: stored.arrived_ms, kinesis, ..Record::default() };
     let needs_processing = stream.has_processors() || looks_like_kpl(&record);
     label::entry(stream.mark(needs_processing), "", record)
 }

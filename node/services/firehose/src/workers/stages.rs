@@ -117,12 +117,7 @@ impl<const ROW: usize> Worker for Named<ROW> {
     }
 
     async fn work(&self, turn: &Turn) -> Option<Duration> {
-        Some(
-            self.0
-                .take_turn(turn)
-                .await
-                .map_or(LOOK_INTERVAL, |()| Duration::ZERO),
-        )
+        Some(self.0.take_turn(turn).await.map_or(LOOK_INTERVAL, |()| Duration::ZERO))
     }
 }
 
@@ -162,10 +157,7 @@ impl StageWorker {
         let engine = self.engine.clone();
         let group = engine.groups.get(turn.group)?;
         // A new leader may not know yet that its predecessor finished a flush.
-        tokio::time::timeout(TIMEOUT, group.confirmed())
-            .await
-            .ok()?
-            .ok()?;
+        tokio::time::timeout(TIMEOUT, group.confirmed()).await.ok()?.ok()?;
         let (stream, cursor, Duration::ZERO) = self.pending(&group)? else {
             return Some(());
         };
@@ -174,28 +166,18 @@ impl StageWorker {
         let bytes = 3 * bytes.min(2 * stream.buffering(self.stage).bytes) + (1 << 20);
         let bytes = bytes.min(JOB_BYTES_MAX) as u32;
         let _share = match self.work {
-            Work::Invoke | Work::Post => Some(
-                self.shares
-                    .reserve(&stream.view.record.key.as_ref()?.account, bytes)
-                    .await?,
-            ),
+            Work::Invoke | Work::Post => {
+                Some(self.shares.reserve(&stream.view.record.key.as_ref()?.account, bytes).await?)
+            }
             Work::Process | Work::Upload => None,
         };
         let _held = turn.budget().reserve(bytes as usize).await;
         let obsolete = self.until_obsolete(group.clone(), stream.settings.version);
-        let mut job = Job {
-            engine,
-            group,
-            stream,
-            stage: self.stage,
-            cursor,
-        };
+        let mut job = Job { engine, group, stream, stage: self.stage, cursor };
         let earlier = self.retries.lock().remove(&turn.group);
         let mut attempts = earlier.map(|(_, attempts)| attempts).unwrap_or_default();
         let patience = FAILING_MIN.min(self.engine.config.retention);
-        let may_expire = attempts
-            .failing_since
-            .is_some_and(|since| since.elapsed() >= patience);
+        let may_expire = attempts.failing_since.is_some_and(|since| since.elapsed() >= patience);
         let attempt = async {
             match self.work {
                 Work::Process | Work::Invoke => job.process().await,

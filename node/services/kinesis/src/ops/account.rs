@@ -60,11 +60,7 @@ pub(super) async fn commitment(context: &Context<'_>) -> Result<Commitment> {
         true => CommitmentStatus::Enabled,
         false => CommitmentStatus::Disabled,
     };
-    Ok(Commitment {
-        status,
-        started_at,
-        ended_at,
-    })
+    Ok(Commitment { status, started_at, ended_at })
 }
 
 pub(super) async fn update_account_settings(

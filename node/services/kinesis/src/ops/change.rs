@@ -43,9 +43,7 @@ pub(super) async fn change_stream(
             Err(error) => return Err(error),
         };
         let settings = change.settings.as_ref();
-        let changes = settings
-            .map(|new| view.settings.changes_to(new))
-            .unwrap_or_default();
+        let changes = settings.map(|new| view.settings.changes_to(new)).unwrap_or_default();
         if change.content.is_none() && changes.is_empty() {
             return Ok(view);
         }
@@ -81,10 +79,7 @@ async fn has_changed(
     context: &Context<'_>,
     key: &raft::command::catalog::ResourceKey,
 ) -> Result<bool> {
-    let set = SetStream {
-        key: Some(key.clone()),
-        ..SetStream::default()
-    };
+    let set = SetStream { key: Some(key.clone()), ..SetStream::default() };
     let answer = context.catalog_answer(CatalogOp::SetStream(set)).await?;
     Ok(matches!(answer, CatalogAnswer::Resource(_)))
 }

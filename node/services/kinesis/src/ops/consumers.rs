@@ -29,9 +29,7 @@ pub(super) async fn register_stream_consumer(
     let commitment = account::commitment(context).await?.status;
     let work_out = |view: &StreamView, now: raft::types::Millis| {
         let mut content = view.content().clone();
-        let place = content
-            .consumers
-            .binary_search_by(|consumer| consumer.name.cmp(&name));
+        let place = content.consumers.binary_search_by(|consumer| consumer.name.cmp(&name));
         let Err(place) = place else {
             return Err(errors::consumer_exists(&name, &stream));
         };
@@ -49,20 +47,12 @@ pub(super) async fn register_stream_consumer(
             policy: String::new(),
         };
         content.consumers.insert(place, consumer);
-        Ok(Change {
-            content: Some(content),
-            settings: None,
-        })
+        Ok(Change { content: Some(content), settings: None })
     };
     let view = change_stream(context, &stream, work_out).await?;
-    let named = ConsumerId::Name {
-        stream: stream.clone(),
-        name: name.clone(),
-    };
+    let named = ConsumerId::Name { stream: stream.clone(), name: name.clone() };
     let consumer = find(&view, &named)?;
-    Ok(RegisterStreamConsumerOutput {
-        consumer: Consumer::new(consumer, ConsumerStatus::Active),
-    })
+    Ok(RegisterStreamConsumerOutput { consumer: Consumer::new(consumer, ConsumerStatus::Active) })
 }
 
 pub(super) async fn deregister_stream_consumer(
@@ -76,14 +66,9 @@ pub(super) async fn deregister_stream_consumer(
         let consumer = find(view, &id)?;
         let mut content = view.content().clone();
         content.consumers.retain(|other| other.name != consumer.name);
-        Ok(Change {
-            content: Some(content),
-            settings: None,
-        })
+        Ok(Change { content: Some(content), settings: None })
     };
-    change_stream(context, id.stream(), work_out)
-        .await
-        .map(|_| Done {})
+    change_stream(context, id.stream(), work_out).await.map(|_| Done {})
 }
 
 /// Waits out the second in which the stream's newest consumer was registered. Only that timestamp
@@ -91,10 +76,7 @@ pub(super) async fn deregister_stream_consumer(
 pub(super) async fn until_arns_are_spent(context: &Context<'_>, view: &StreamView) {
     let consumers = view.content().consumers.iter();
     let next_second = consumers.map(|consumer| (consumer.created_ms / 1000 + 1) * 1000);
-    let left_ms = next_second
-        .max()
-        .unwrap_or(0)
-        .saturating_sub(context.backend.catalog.time().0);
+    let left_ms = next_second.max().unwrap_or(0).saturating_sub(context.backend.catalog.time().0);
     if left_ms > 0 {
         tokio::time::sleep(Duration::from_millis(left_ms.min(1000))).await;
     }
@@ -107,10 +89,7 @@ pub(super) async fn describe_stream_consumer(
     let id = input.consumer.id;
     let view = current_stream(context, id.stream()).await?;
     let consumer = find(&view, &id)?;
-    Ok(DescribeStreamConsumerOutput::new(
-        consumer,
-        ConsumerStatus::Active,
-    ))
+    Ok(DescribeStreamConsumerOutput::new(consumer, ConsumerStatus::Active))
 }
 
 pub(super) async fn list_stream_consumers(

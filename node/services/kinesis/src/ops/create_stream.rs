@@ -14,12 +14,7 @@ use crate::view::stream_key;
 const MADE_BY: &str = "MadeBy";
 
 pub(super) async fn create_stream(context: &Context<'_>, input: CreateStream) -> Result<Done> {
-    let CreateStream {
-        stream,
-        shards,
-        settings,
-        tags,
-    } = input;
+    let CreateStream { stream, shards, settings, tags } = input;
     let shards = shards as usize;
     if shards > SHARDS_MAX {
         return Err(errors::too_many_shards(&stream, 0, shards, SHARDS_MAX));

@@ -33,11 +33,7 @@ pub(super) async fn describe_stream_summary(
     let view = current_stream(context, &input.stream).await?;
     let consumers = view.content().consumers.len();
     let state = state(&view, &input.stream);
-    Ok(DescribeStreamSummaryOutput::new(
-        state,
-        open_shards(&view).count(),
-        consumers,
-    ))
+    Ok(DescribeStreamSummaryOutput::new(state, open_shards(&view).count(), consumers))
 }
 
 pub(super) async fn list_shards(
@@ -72,10 +68,7 @@ pub(super) async fn list_streams(
         region: caller.region.to_string(),
         name: String::new(),
     };
-    let (after, now) = (
-        input.page.after().map(StreamName::as_str),
-        context.backend.catalog.time(),
-    );
+    let (after, now) = (input.page.after().map(StreamName::as_str), context.backend.catalog.time());
     context.backend.catalog.read(|catalog| {
         let streams = catalog.resources(&first, after).filter_map(|record| {
             let name = StreamName::parse(&record.key.as_ref()?.name)?;
@@ -83,12 +76,7 @@ pub(super) async fn list_streams(
             let status = status(streams::is_resharding(content));
             let mode = StreamSettings::of(&record.attributes).mode;
             let created = Timestamp::from_millis(record.created_ms).unwrap_or_default();
-            Some(StreamSummary::new(
-                StreamRef::own(caller, name),
-                status,
-                mode,
-                created,
-            ))
+            Some(StreamSummary::new(StreamRef::own(caller, name), status, mode, created))
         });
         ListStreamsOutput::new(&input.page, streams, now.0)
     })

@@ -21,11 +21,7 @@ pub(super) async fn data_key(
     context: &Context<'_>,
     encryption: Option<&Encryption>,
 ) -> Result<Option<Arc<SealingKey>>> {
-    let key = context
-        .backend
-        .sealer
-        .key(encryption, Some(&context.requester))
-        .await;
+    let key = context.backend.sealer.key(encryption, Some(&context.requester)).await;
     key.map_err(|error| KEY_ERRORS.of(&error))
 }
 

@@ -115,10 +115,7 @@ async fn ask_shard(
     op: ShardOp,
     wait: Option<Duration>,
 ) -> Result<Option<ShardAnswer>> {
-    let command = ShardCommand {
-        invocation: context.invocation.clone(),
-        op: Some(op),
-    };
+    let command = ShardCommand { invocation: context.invocation.clone(), op: Some(op) };
     let mut waited = Duration::ZERO;
     let bytes = command.encode_to_vec().into();
     let reply = context.partition_reply(shard, bytes, wait, &mut waited).await?;
@@ -126,7 +123,5 @@ async fn ask_shard(
         return Ok(None);
     };
     let answer = reply.answer;
-    answer
-        .ok_or_else(|| unexpected_reply(&"a reply without an answer"))
-        .map(Some)
+    answer.ok_or_else(|| unexpected_reply(&"a reply without an answer")).map(Some)
 }

@@ -38,9 +38,7 @@ pub(super) fn places_of(
     shard: &ShardRecord,
     placed: &Placed,
 ) -> impl Iterator<Item = (usize, Result<Place>)> {
-    let Placed {
-        first, arrived_ms, ..
-    } = *placed;
+    let Placed { first, arrived_ms, .. } = *placed;
     let (number, born_seconds) = (shard.number, shard.born_seconds);
     placed.numbers.iter().zip(first..).map(move |(of_call, index)| {
         let sequence_number = SequenceNumber {

@@ -65,11 +65,7 @@ impl ProducerCall {
 
     /// The command that puts some of the call's records.
     pub(super) fn command(&self, entries: Vec<RecordEntry>, are_envelopes: bool) -> Produce {
-        Produce {
-            entries,
-            are_envelopes,
-            ..self.0.clone()
-        }
+        Produce { entries, are_envelopes, ..self.0.clone() }
     }
 
     /// Sends `command` to a shard, without the records that its ancestors have. Adds those to
@@ -84,10 +80,7 @@ impl ProducerCall {
     ) -> Result<Option<ShardAnswer>> {
         let has_ancestors = shard.parents.iter().any(|parent| view.shard(*parent).is_some());
         if has_ancestors && !planted(Bug::ProducerForgotten) {
-            let unasked = Produce {
-                has_unasked_ancestors: true,
-                ..command.clone()
-            };
+            let unasked = Produce { has_unasked_ancestors: true, ..command.clone() };
             let answer = shard_answer(context, partition, ShardOp::Produce(unasked)).await?;
             if answer != Some(ShardAnswer::Rejected(ShardRejection::AncestorsUnasked.into())) {
                 return Ok(answer);

@@ -49,11 +49,7 @@ pub(super) async fn put_record(context: &Context<'_>, input: PutRecord) -> Resul
     Meter(&context.backend.meters, &view).put_record(&call.outcome(&places), call.begun.elapsed());
     let place = places?.pop().ok_or_else(error::internal_failure)?;
     let (shard_id, sequence_number) = place?;
-    Ok(PutRecordOutput {
-        shard_id,
-        sequence_number,
-        encryption_type: call.encryption_type(),
-    })
+    Ok(PutRecordOutput { shard_id, sequence_number, encryption_type: call.encryption_type() })
 }
 
 pub(super) async fn put_records(
@@ -77,10 +73,7 @@ pub(super) async fn put_records(
         return Err(error::service_unavailable());
     }
     let outcomes = places.into_iter().map(|place| match place {
-        Ok((shard_id, sequence_number)) => Outcome::Put {
-            sequence_number,
-            shard_id,
-        },
+        Ok((shard_id, sequence_number)) => Outcome::Put { sequence_number, shard_id },
         Err(error) => error.into(),
     });
     Ok(PutRecordsOutput::new(outcomes.collect(), call.encryption_type()))
@@ -145,10 +138,7 @@ impl<'a> Call<'a> {
     }
 
     fn outcome(&self, places: &Result<Vec<Result<Place>>>) -> Put {
-        let mut put = Put {
-            total: self.records.len() as u64,
-            ..Put::default()
-        };
+        let mut put = Put { total: self.records.len() as u64, ..Put::default() };
         for (place, (_, record)) in places.iter().flatten().zip(&self.records) {
             match place {
                 Ok(_) => {
@@ -186,10 +176,7 @@ impl<'a> Call<'a> {
             if places.iter().all(Option::is_some) || !until_other(self.context, &view, until).await
             {
                 let missing = || Err(error::service_unavailable());
-                return Ok(places
-                    .into_iter()
-                    .map(|place| place.unwrap_or_else(missing))
-                    .collect());
+                return Ok(places.into_iter().map(|place| place.unwrap_or_else(missing)).collect());
             }
             let created_ms = view.record.created_ms;
             view = find_stream(self.context, self.stream).await?;
@@ -210,11 +197,7 @@ impl<'a> Call<'a> {
         let missing = (0..self.records.len()).filter(|number| places[*number].is_none());
         let routed = missing.filter_map(|number| {
             let (shard, partition) = view.shard_of(self.records[number].0)?;
-            Some(Routed {
-                number,
-                shard,
-                partition,
-            })
+            Some(Routed { number, shard, partition })
         });
         let mut routed: Vec<Routed> = routed.collect();
         // The sort is stable: the records of a shard keep their order.
@@ -229,9 +212,7 @@ impl<'a> Call<'a> {
             return Ok(());
         }
         // Boxed, because passing a future into `join_all` copies it four times.
-        let puts: Vec<_> = by_shard()
-            .map(|records| Box::pin(self.put_to(view, records)))
-            .collect();
+        let puts: Vec<_> = by_shard().map(|records| Box::pin(self.put_to(view, records))).collect();
         let answers = join_all(puts).await;
         for (records, answer) in by_shard().zip(answers) {
             self.note(records, answer, places);
@@ -366,9 +347,8 @@ impl<'a> Call<'a> {
     /// Finds the records that another attempt put to shards that have closed since.
     async fn recall(&self, view: &StreamView) -> Result<Vec<(usize, Result<Place>)>> {
         let now = self.context.backend.catalog.time();
-        let recent = view
-            .closed()
-            .take_while(|shard| Millis(shard.closed_ms).after(REPEATED) > now);
+        let recent =
+            view.closed().take_while(|shard| Millis(shard.closed_ms).after(REPEATED) > now);
         let closed = recent
             .filter(|shard| self.records.iter().any(|(key, _)| range_of(shard).contains(*key)));
         let asked = closed.filter_map(|shard| {

@@ -118,11 +118,7 @@ async fn next_records(context: &Context<'_>, input: GetRecords) -> Result<GetRec
         let (shard, _) = view.shard(iterator.shard).unwrap_or((shard, None));
         return Ok(GetRecordsOutput::end(children(&view, shard)));
     }
-    let next = ShardIterator {
-        from: next,
-        issued_ms: now_ms,
-        ..iterator
-    };
+    let next = ShardIterator { from: next, issued_ms: now_ms, ..iterator };
     Ok(GetRecordsOutput::new(records, &next, behind))
 }
 
@@ -142,10 +138,7 @@ async fn read_and_read_ahead(
     // Under a shard's read limit, the next call is seconds away.
     if !question.is_limited && read.next_arrived_ms != 0 && bytes(&read) >= BYTES_MAX / 2 {
         let (client, partition) = (context.backend.internal(), partition.clone());
-        let next = ReadRecords {
-            from: read.next,
-            ..question
-        };
+        let next = ReadRecords { from: read.next, ..question };
         ahead.start((partition.group, version, next), async move {
             client.records(&partition, next, Duration::ZERO).await.ok()?.ok()
         });
@@ -169,19 +162,13 @@ pub(super) fn count(
         totals.bytes_out += bytes;
         totals.read(Duration::from_millis(behind_ms));
     });
-    Read {
-        records,
-        bytes,
-        behind_ms,
-    }
+    Read { records, bytes, behind_ms }
 }
 
 /// The size of decrypted records.
 pub(super) fn bytes(read: &Records) -> u64 {
     let records = read.records.iter();
-    records
-        .map(|record| (record.data.len() + record.partition_key.len()) as u64)
-        .sum()
+    records.map(|record| (record.data.len() + record.partition_key.len()) as u64).sum()
 }
 
 /// The age of the next unread record in milliseconds, or 0 if there is none.

@@ -24,23 +24,10 @@ pub(super) async fn split_shard(context: &Context<'_>, input: SplitShard) -> Res
     let work_out = |view: &StreamView, now| {
         let shard = changeable(view, &input.stream, input.shard)?;
         let (low, high) = input.split(&range_of(shard))?;
-        let child = |range| NewShard {
-            range,
-            parents: vec![Parent::Old(0)],
-            is_passing: false,
-        };
-        replace(
-            context,
-            view,
-            &input.stream,
-            &[shard.number],
-            &[child(low), child(high)],
-            now,
-        )
+        let child = |range| NewShard { range, parents: vec![Parent::Old(0)], is_passing: false };
+        replace(context, view, &input.stream, &[shard.number], &[child(low), child(high)], now)
     };
-    change_stream(context, &input.stream, work_out)
-        .await
-        .map(|_| Done {})
+    change_stream(context, &input.stream, work_out).await.map(|_| Done {})
 }
 
 pub(super) async fn merge_shards(context: &Context<'_>, input: MergeShards) -> Result<Done> {
@@ -55,9 +42,7 @@ pub(super) async fn merge_shards(context: &Context<'_>, input: MergeShards) -> R
         let parents = [shard.number, adjacent.number];
         replace(context, view, &input.stream, &parents, &[child], now)
     };
-    change_stream(context, &input.stream, work_out)
-        .await
-        .map(|_| Done {})
+    change_stream(context, &input.stream, work_out).await.map(|_| Done {})
 }
 
 pub(super) async fn update_shard_count(
@@ -129,8 +114,5 @@ fn replace(
     if has > SHARDS_MAX.max(had) {
         return Err(errors::too_many_shards(stream, had, has - had, SHARDS_MAX));
     }
-    Ok(Change {
-        content: Some(after),
-        settings: None,
-    })
+    Ok(Change { content: Some(after), settings: None })
 }

@@ -30,10 +30,7 @@ pub(super) async fn change_settings(
         check_active(view, stream)?;
         let mut settings = view.settings.clone();
         change(&mut settings)?;
-        Ok(Change {
-            content: None,
-            settings: Some(settings),
-        })
+        Ok(Change { content: None, settings: Some(settings) })
     };
     change_stream(context, stream, work_out).await.map(|_| Done {})
 }
@@ -73,10 +70,7 @@ pub(super) async fn update_stream_mode(
             return Err(errors::mode_changed_too_often(stream, MODE_CHANGES_MAX));
         }
         content.mode_changed_ms.push(now.0);
-        Ok(Change {
-            content: Some(content),
-            settings: Some(settings),
-        })
+        Ok(Change { content: Some(content), settings: Some(settings) })
     };
     change_stream(context, stream, work_out).await.map(|_| Done {})
 }
@@ -132,11 +126,7 @@ pub(super) async fn enable_enhanced_monitoring(
     let current = current.settings.shard_level_metrics.clone();
     let desired = input.request.desired(&current);
     monitor(context, &input.stream, &desired).await?;
-    Ok(EnableEnhancedMonitoringOutput::new(
-        input.stream,
-        current,
-        desired,
-    ))
+    Ok(EnableEnhancedMonitoringOutput::new(input.stream, current, desired))
 }
 
 pub(super) async fn disable_enhanced_monitoring(
@@ -147,11 +137,7 @@ pub(super) async fn disable_enhanced_monitoring(
     let current = current.settings.shard_level_metrics.clone();
     let desired = input.request.desired(&current);
     monitor(context, &input.stream, &desired).await?;
-    Ok(DisableEnhancedMonitoringOutput::new(
-        input.stream,
-        current,
-        desired,
-    ))
+    Ok(DisableEnhancedMonitoringOutput::new(input.stream, current, desired))
 }
 
 async fn monitor(

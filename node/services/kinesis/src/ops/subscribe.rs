@@ -58,11 +58,7 @@ pub(super) async fn subscribe_to_shard(
     input: SubscribeToShard,
 ) -> Result<Streamed> {
     let events = events(begin(context, input).await?);
-    Ok(Streamed(context.call.stream(
-        &SubscribeToShardOutput {},
-        events,
-        context.request_id,
-    )))
+    Ok(Streamed(context.call.stream(&SubscribeToShardOutput {}, events, context.request_id)))
 }
 
 /// A consumer's subscription to a shard, and its read position.
@@ -169,10 +165,8 @@ impl Subscription {
         let Some(partition) = &self.partition else {
             return Ok(());
         };
-        let only_register = ReadRecords {
-            subscription: self.question.subscription,
-            ..ReadRecords::default()
-        };
+        let only_register =
+            ReadRecords { subscription: self.question.subscription, ..ReadRecords::default() };
         let registered = self.client.records(partition, only_register, Duration::ZERO);
         match registered.await {
             Ok(Err(_)) => Err(self.is_another()),
@@ -236,14 +230,10 @@ impl Subscription {
         let counted = reading::count(&self.streams, Some(&stream), shard, &read, behind);
         Meter(&self.meters, view).pushed(&self.consumer_name, counted);
         let since_ms = span.now_ms.saturating_sub(behind);
-        let progress = crate::progress::Progress {
-            version: span.now_ms,
-            next: read.next,
-            since_ms,
-        };
-        self.streams.count(Some(&stream), shard.0, |totals| {
-            totals.pushed(&self.consumer_name, progress)
-        });
+        let progress =
+            crate::progress::Progress { version: span.now_ms, next: read.next, since_ms };
+        self.streams
+            .count(Some(&stream), shard.0, |totals| totals.pushed(&self.consumer_name, progress));
         self.question.from = read.next + u64::from(planted(Bug::RecordUnsent));
         self.silence = SILENCE_MAX;
         let continuation = SequenceNumber::continuation(shard, self.shard.born_seconds, read.next);
@@ -268,10 +258,7 @@ impl Subscription {
 
     fn view(&self) -> Result<Arc<StreamView>> {
         let stream = &self.consumer.stream;
-        let view = self
-            .client
-            .catalog
-            .resource_here::<StreamType>(&stream_key(stream));
+        let view = self.client.catalog.resource_here::<StreamType>(&stream_key(stream));
         view.ok_or_else(|| errors::stream_not_found(stream))
     }
 
@@ -293,10 +280,7 @@ impl Subscription {
             return;
         };
         let only_end = ReadRecords {
-            subscription: Some(pb::Subscription {
-                has_ended: true,
-                ..subscription
-            }),
+            subscription: Some(pb::Subscription { has_ended: true, ..subscription }),
             ..ReadRecords::default()
         };
         tokio::spawn(async move {

@@ -66,9 +66,7 @@ pub(super) async fn untag_resource(
         Resource::Consumer(consumer) => consumer.id,
     };
     let change = |consumer: &mut ConsumerRecord| {
-        consumer
-            .tags
-            .retain(|key, _| !input.request.tag_keys.contains(key));
+        consumer.tags.retain(|key, _| !input.request.tag_keys.contains(key));
         Ok(())
     };
     change_consumer(context, &consumer, change).await
@@ -159,14 +157,9 @@ async fn change_consumer(
         if let Some(consumer) = consumers.find(|other| other.name == *name) {
             change(consumer)?;
         }
-        Ok(Change {
-            content: Some(content),
-            settings: None,
-        })
+        Ok(Change { content: Some(content), settings: None })
     };
-    change_stream(context, id.stream(), work_out)
-        .await
-        .map(|_| Done {})
+    change_stream(context, id.stream(), work_out).await.map(|_| Done {})
 }
 
 async fn tag_stream(context: &Context<'_>, stream: &StreamRef, new: Tags) -> Result<Done> {
@@ -185,10 +178,7 @@ async fn untag_stream(
     stream: &StreamRef,
     tag_keys: Vec<String>,
 ) -> Result<Done> {
-    let untag = CatalogOp::UntagResource(UntagResource {
-        key: Some(stream_key(stream)),
-        tag_keys,
-    });
+    let untag = CatalogOp::UntagResource(UntagResource { key: Some(stream_key(stream)), tag_keys });
     done_by_catalog(context, stream, untag).await
 }
 

@@ -73,9 +73,7 @@ pub(crate) fn reshard(
 /// The number of open shards once all resharding has ended.
 pub(crate) fn open_count(stream: &StreamRecord) -> usize {
     let phases = stream.shards.iter().map(ShardRecord::phase);
-    phases
-        .filter(|phase| matches!(phase, ShardPhase::Open | ShardPhase::Awaited))
-        .count()
+    phases.filter(|phase| matches!(phase, ShardPhase::Open | ShardPhase::Awaited)).count()
 }
 
 /// Removes expired shards.
@@ -86,9 +84,7 @@ pub(crate) fn without_expired(
 ) -> StreamRecord {
     let mut stream = before.clone();
     let lineage = Lineage::of(before);
-    stream
-        .shards
-        .retain(|shard| !lineage.has_expired(shard, retention, now));
+    stream.shards.retain(|shard| !lineage.has_expired(shard, retention, now));
     stream
 }
 

@@ -12,10 +12,7 @@ pub(crate) fn openings(stream: &StreamRecord) -> BTreeMap<u32, Opening> {
     let lineage = Lineage::of(stream);
     // Parents come before their children.
     for shard in &stream.shards {
-        let closed = shard
-            .parents
-            .iter()
-            .filter_map(|parent| openings.get(parent)?.closed_ms);
+        let closed = shard.parents.iter().filter_map(|parent| openings.get(parent)?.closed_ms);
         // A shard without parents was open before any record of the stream.
         let opened_ms = closed.max().unwrap_or(0);
         for parent in &shard.parents {
@@ -24,13 +21,7 @@ pub(crate) fn openings(stream: &StreamRecord) -> BTreeMap<u32, Opening> {
             }
         }
         let closed_ms = (!lineage.is_open(shard)).then_some(shard.closed_ms.max(opened_ms));
-        openings.insert(
-            shard.number,
-            Opening {
-                opened_ms,
-                closed_ms,
-            },
-        );
+        openings.insert(shard.number, Opening { opened_ms, closed_ms });
     }
     openings
 }

@@ -43,11 +43,7 @@ pub(crate) fn split(
         return None;
     }
     let (low, high) = range_of(shard).halves()?;
-    let child = |range| NewShard {
-        range,
-        parents: vec![Parent::Old(0)],
-        is_passing: false,
-    };
+    let child = |range| NewShard { range, parents: vec![Parent::Old(0)], is_passing: false };
     let plan = [child(low), child(high)];
     Some(reshard(before, &[shard.number], &plan, now))
 }

@@ -40,11 +40,7 @@ fn is_open(stream: &StreamRecord, shard: &ShardRecord) -> bool {
 }
 
 fn close(before: &StreamRecord, group: u64, records: u64, now: Millis) -> StreamRecord {
-    let end = EndShard {
-        group,
-        records,
-        ..EndShard::default()
-    };
+    let end = EndShard { group, records, ..EndShard::default() };
     let mut stream = before.clone();
     stream.end_shard(&end, now);
     stream

@@ -111,9 +111,7 @@ impl Resharding {
     fn takes_records(&self, id: GroupId, now: Millis) -> bool {
         let is_open =
             |machine: &Machine| machine.as_shard().is_some_and(|s| !s.span(now).is_closed);
-        self.groups
-            .get(id)
-            .is_some_and(|group| group.replica().read(is_open))
+        self.groups.get(id).is_some_and(|group| group.replica().read(is_open))
     }
 
     /// Records the shard's new state in the catalog. Returns `None` if that must be retried.

@@ -64,9 +64,7 @@ impl Sweep for ShardScaling {
             let shards = open.filter(|group| group.kind() == MachineKind::Shard);
             let shards: Vec<Arc<Group>> = shards.filter(|group| group.leadership().leads).collect();
             // Boxed, because the compiler cannot prove that these futures are `Send`.
-            let looks = shards
-                .iter()
-                .map(|group| guard.run(group.id(), self.look(group)).boxed());
+            let looks = shards.iter().map(|group| guard.run(group.id(), self.look(group)).boxed());
             let looks: Vec<BoxFuture<'_, _>> = looks.collect();
             stream::iter(looks).buffer_unordered(AT_ONCE).count().await;
         }
@@ -101,10 +99,7 @@ impl ShardScaling {
             && share > scaling::SPLIT_ABOVE
         {
             let Some(after) = scaling::split(stream, shard, share, now) else {
-                self.warn(
-                    &view,
-                    "it has the most open shards, or a busy shard has one hash key",
-                );
+                self.warn(&view, "it has the most open shards, or a busy shard has one hash key");
                 return None;
             };
             self.set(&view, after).await?;

@@ -29,14 +29,7 @@ pub(super) async fn create_alias(context: &Context<'_>, input: CreateAliasInput)
         ..CreateResource::default()
     };
     let exists = || ApiError::new(&specs::ALREADY_EXISTS, message.clone());
-    create_once_free(
-        context,
-        context.invocation.clone(),
-        create,
-        exists,
-        internal_failure,
-    )
-    .await?;
+    create_once_free(context, context.invocation.clone(), create, exists, internal_failure).await?;
     Ok(Done {})
 }
 
@@ -56,11 +49,7 @@ pub(super) async fn update_alias(context: &Context<'_>, input: UpdateAliasInput)
 pub(super) async fn delete_alias(context: &Context<'_>, input: DeleteAliasInput) -> Result<Done> {
     checks::alias_name(&input.alias_name)?;
     context.catch_up().await?;
-    if !context
-        .backend
-        .catalog
-        .read(|c| c.may_have(ResourceType::KeyAlias))
-    {
+    if !context.backend.catalog.read(|c| c.may_have(ResourceType::KeyAlias)) {
         return Err(errors::not_found("Alias", &input.alias_name));
     }
     let place = own(context, ResourceType::KeyAlias, &input.alias_name);
@@ -89,11 +78,7 @@ pub(super) async fn list_aliases(
     let first = own(context, ResourceType::KeyAlias, "");
     let mut entries: BTreeMap<_, _> = context.backend.catalog.read(|c| {
         let stored = c.resources(&first, Some(&page.after)).filter_map(|alias| {
-            entry(
-                &alias.key.as_ref()?.name,
-                alias.attributes.get(TARGET),
-                Some(alias),
-            )
+            entry(&alias.key.as_ref()?.name, alias.attributes.get(TARGET), Some(alias))
         });
         stored.take(page.size + 1).collect()
     });
@@ -116,12 +101,7 @@ async fn target(context: &Context<'_>, alias: &str, id: &str) -> Result<String> 
     checks::alias_name(alias)?;
     let key = changeable(context, own_key(context, id)?).await?;
     key.check_not_pending().map_err(key_error)?;
-    let others = context
-        .service
-        .store
-        .aliases(&key)
-        .into_iter()
-        .filter(|other| other != alias);
+    let others = context.service.store.aliases(&key).into_iter().filter(|other| other != alias);
     if others.count() >= KEY_ALIASES_MAX {
         return Err(errors::limit_exceeded(format!(
             "The key has reached its limit of {KEY_ALIASES_MAX} aliases."
@@ -133,8 +113,6 @@ async fn target(context: &Context<'_>, alias: &str, id: &str) -> Result<String> 
 fn own_key<'a>(context: &Context<'_>, id: &'a str) -> Result<&'a str> {
     match key_ref(context, id)?.account == context.call.caller.account.as_str() {
         true => Ok(id),
-        false => Err(errors::invalid(
-            "An alias and its key must be in the same account.",
-        )),
+        false => Err(errors::invalid("An alias and its key must be in the same account.")),
     }
 }

@@ -20,9 +20,7 @@ type Pairs = Option<EncryptionContext>;
 pub(super) async fn encrypt(context: &Context<'_>, input: EncryptInput) -> Result<EncryptOutput> {
     checks::algorithm(input.encryption_algorithm)?;
     grants::check_tokens(&input.grant_tokens)?;
-    let key = encryption(context, &input.key_id, &input.encryption_context)?
-        .key(context)
-        .await?;
+    let key = encryption(context, &input.key_id, &input.encryption_context)?.key(context).await?;
     let (ciphertext, _) = seal(&key, &input.encryption_context, &input.plaintext)?;
     checks::dry_run(input.dry_run)?;
     Ok(EncryptOutput {
@@ -86,9 +84,7 @@ pub(super) async fn generate_data_key(
     checks::not_given(&[("Recipient", input.recipient.is_some())])?;
     grants::check_tokens(&input.grant_tokens)?;
     let plaintext = random(checks::data_key_bytes(input.key_spec, input.number_of_bytes)?);
-    let key = encryption(context, &input.key_id, &input.encryption_context)?
-        .key(context)
-        .await?;
+    let key = encryption(context, &input.key_id, &input.encryption_context)?.key(context).await?;
     let (ciphertext, material) = seal(&key, &input.encryption_context, &plaintext)?;
     checks::dry_run(input.dry_run)?;
     Ok(GenerateDataKeyOutput {
@@ -106,9 +102,7 @@ pub(super) async fn generate_data_key_without_plaintext(
 ) -> Result<GenerateDataKeyWithoutPlaintextOutput> {
     grants::check_tokens(&input.grant_tokens)?;
     let plaintext = random(checks::data_key_bytes(input.key_spec, input.number_of_bytes)?);
-    let key = encryption(context, &input.key_id, &input.encryption_context)?
-        .key(context)
-        .await?;
+    let key = encryption(context, &input.key_id, &input.encryption_context)?.key(context).await?;
     let (ciphertext, material) = seal(&key, &input.encryption_context, &plaintext)?;
     checks::dry_run(input.dry_run)?;
     Ok(GenerateDataKeyWithoutPlaintextOutput {
@@ -126,9 +120,8 @@ pub(super) async fn generate_random(
         ("Recipient", input.recipient.is_some()),
         ("CustomKeyStoreId", input.custom_key_store_id.is_some()),
     ])?;
-    let bytes = input
-        .number_of_bytes
-        .ok_or_else(|| errors::invalid("NumberOfBytes is required."))?;
+    let bytes =
+        input.number_of_bytes.ok_or_else(|| errors::invalid("NumberOfBytes is required."))?;
     Ok(GenerateRandomOutput {
         plaintext: Some(random(bytes as usize)),
         ciphertext_for_recipient: None,
@@ -146,11 +139,7 @@ pub(super) fn encryption<'a>(
 
 pub(super) fn decryption<'a>(context: &Context<'_>, input: &'a DecryptInput) -> Result<Usage<'a>> {
     let arn = key_of(&input.ciphertext_blob, context.call.caller.region.as_str())?;
-    usage(
-        "Decrypt",
-        input.key_id.as_ref().unwrap_or(&arn),
-        &input.encryption_context,
-    )
+    usage("Decrypt", input.key_id.as_ref().unwrap_or(&arn), &input.encryption_context)
 }
 
 /// The uses of the source key and of the destination key.
@@ -159,10 +148,7 @@ pub(super) fn re_encryption<'a>(
     input: &'a ReEncryptInput,
 ) -> Result<[Usage<'a>; 2]> {
     let arn = key_of(&input.ciphertext_blob, context.call.caller.region.as_str())?;
-    let (from, to) = (
-        input.source_key_id.as_ref().unwrap_or(&arn),
-        &input.destination_key_id,
-    );
+    let (from, to) = (input.source_key_id.as_ref().unwrap_or(&arn), &input.destination_key_id);
     let mut both = [
         usage("ReEncryptFrom", from, &input.source_encryption_context)?,
         usage("ReEncryptTo", to, &input.destination_encryption_context)?,
@@ -184,19 +170,13 @@ fn usage<'a>(operation: &'a str, id: &str, pairs: &'a Pairs) -> Result<Usage<'a>
 fn key_of(ciphertext: &Blob, region: &str) -> Result<String> {
     let invalid = || ApiError::new(&specs::INVALID_CIPHERTEXT, "KMS did not make this ciphertext.");
     let header = Header::of(&ciphertext.0).ok_or_else(invalid)?;
-    Ok(key::arn(&store::place(
-        ResourceType::Key,
-        &header.account,
-        region,
-        &header.key_id,
-    )))
+    Ok(key::arn(&store::place(ResourceType::Key, &header.account, region, &header.key_id)))
 }
 
 /// The ciphertext, and the id of its key material.
 fn seal(key: &Key, pairs: &Pairs, plaintext: &Blob) -> Result<(Blob, String)> {
-    let (bytes, material) = key
-        .encrypt(checks::context(pairs)?, &plaintext.0)
-        .map_err(key_error)?;
+    let (bytes, material) =
+        key.encrypt(checks::context(pairs)?, &plaintext.0).map_err(key_error)?;
     Ok((Blob(bytes.into()), material.id.clone()))
 }
 
@@ -206,9 +186,8 @@ fn open(key: &Key, pairs: &Pairs, ciphertext: &Blob) -> Result<(Blob, String)> {
         let message = format!("The ciphertext was not encrypted with {}.", key.arn());
         return Err(ApiError::new(&specs::INCORRECT_KEY, message));
     }
-    let (bytes, material) = key
-        .decrypt(checks::context(pairs)?, &ciphertext.0)
-        .map_err(key_error)?;
+    let (bytes, material) =
+        key.decrypt(checks::context(pairs)?, &ciphertext.0).map_err(key_error)?;
     Ok((Blob(bytes.into()), material.id.clone()))
 }
 

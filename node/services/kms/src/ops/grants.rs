@@ -29,44 +29,28 @@ pub(super) async fn create_grant(
     let mut grant = Grant {
         name: input.name,
         grantee: bind(context, &input.grantee_principal)?,
-        retiring: input
-            .retiring_principal
-            .map(|arn| bind(context, &arn))
-            .transpose()?,
+        retiring: input.retiring_principal.map(|arn| bind(context, &arn)).transpose()?,
         issuing_account: context.call.caller.account.to_string(),
         operations: input.operations.iter().map(ToString::to_string).collect(),
         constraint: Constraint::of(input.constraints.as_ref()),
         created_ms: 0,
     };
     // Equal grants with a name are one grant. Without a name, only the attempts of one call are.
-    let call: &[u8] = if grant.name.is_some() {
-        &[]
-    } else {
-        &context.invocation
-    };
-    let id = hex::encode(digest(
-        &SHA256,
-        &[arn.as_bytes(), json(&grant).as_bytes(), call].concat(),
-    ));
+    let call: &[u8] = if grant.name.is_some() { &[] } else { &context.invocation };
+    let id =
+        hex::encode(digest(&SHA256, &[arn.as_bytes(), json(&grant).as_bytes(), call].concat()));
     grant.created_ms = now(context)?.0;
     let add = |key: &Key| {
         key.check_enabled().map_err(key_error)?;
         let new = (!key.grants.contains_key(&id)).then_some(&grant);
-        let bytes = key
-            .grants
-            .values()
-            .chain(new)
-            .map(|grant| id.len() + json(grant).len());
+        let bytes = key.grants.values().chain(new).map(|grant| id.len() + json(grant).len());
         if bytes.sum::<usize>() > GRANTS_BYTES_MAX {
             return Err(errors::limit_exceeded(format!(
                 "The key's grants exceed {GRANTS_BYTES_MAX} bytes."
             )));
         }
         checks::dry_run(input.dry_run)?;
-        Ok(new
-            .map(|grant| (format!("{GRANT}{id}"), json(grant)))
-            .into_iter()
-            .collect())
+        Ok(new.map(|grant| (format!("{GRANT}{id}"), json(grant))).into_iter().collect())
     };
     update(context, &arn, &add).await?;
     Ok(CreateGrantOutput {
@@ -99,18 +83,12 @@ pub(super) async fn list_grants(
     context: &Context<'_>,
     input: ListGrantsInput,
 ) -> Result<ListGrantsOutput> {
-    checks::not_given(&[(
-        "GranteeServicePrincipal",
-        input.grantee_service_principal.is_some(),
-    )])?;
+    checks::not_given(&[("GranteeServicePrincipal", input.grantee_service_principal.is_some())])?;
     let page = Page::of(context, input.marker, input.limit)?;
     let key = current(context, &input.key_id).await?;
     let matches = |wanted: &Option<String>, own: &Option<String>| wanted.is_none() || wanted == own;
     Ok(context.backend.catalog.read(|c| {
-        let all = key
-            .grants
-            .iter()
-            .map(|(id, grant)| (id, entry(c, &key.target.arn, id, grant)));
+        let all = key.grants.iter().map(|(id, grant)| (id, entry(c, &key.target.arn, id, grant)));
         listed(page.take(all.filter(|(_, entry)| {
             matches(&input.grant_id, &entry.grant_id)
                 && matches(&input.grantee_principal, &entry.grantee_principal)
@@ -122,10 +100,7 @@ pub(super) async fn list_retirable_grants(
     context: &Context<'_>,
     input: ListRetirableGrantsInput,
 ) -> Result<ListRetirableGrantsOutput> {
-    checks::not_given(&[(
-        "RetiringServicePrincipal",
-        input.retiring_service_principal.is_some(),
-    )])?;
+    checks::not_given(&[("RetiringServicePrincipal", input.retiring_service_principal.is_some())])?;
     let page = Page::of(context, input.marker, input.limit)?;
     context.catch_up().await?;
     let (wanted, mut found) = (bind(context, &input.retiring_principal)?.id, Vec::new());
@@ -143,11 +118,7 @@ pub(super) async fn list_retirable_grants(
     scan.await;
     Ok(context.backend.catalog.read(|c| {
         listed(
-            page.take(
-                found
-                    .iter()
-                    .map(|(name, arn, id, grant)| (name, entry(c, arn, id, grant))),
-            ),
+            page.take(found.iter().map(|(name, arn, id, grant)| (name, entry(c, arn, id, grant)))),
         )
     }))
 }
@@ -157,18 +128,13 @@ pub(super) fn to_retire(input: &RetireGrantInput) -> Result<(String, String)> {
     match (&input.grant_token, &input.key_id, &input.grant_id) {
         (Some(token), _, None) => open_token(token),
         (None, Some(key), Some(grant)) => Ok((key.clone(), grant.clone())),
-        _ => Err(errors::invalid(
-            "Specify either GrantToken, or KeyId and GrantId.",
-        )),
+        _ => Err(errors::invalid("Specify either GrantToken, or KeyId and GrantId.")),
     }
 }
 
 /// On AWS, a token makes a new grant usable at once. Here all grants are, so only its form matters.
 pub(super) fn check_tokens(given: &Option<Vec<String>>) -> Result<()> {
-    given
-        .iter()
-        .flatten()
-        .try_for_each(|token| open_token(token).map(drop))
+    given.iter().flatten().try_for_each(|token| open_token(token).map(drop))
 }
 
 /// A grant token only names its grant, and gives no rights. It has the encoding of page markers.
@@ -178,23 +144,17 @@ fn tokens() -> List {
 
 fn open_token(token: &str) -> Result<(String, String)> {
     let names = tokens().open(token).unwrap_or_default();
-    let names = names
-        .split_once(' ')
-        .map(|(key, grant)| (key.to_owned(), grant.to_owned()));
+    let names = names.split_once(' ').map(|(key, grant)| (key.to_owned(), grant.to_owned()));
     names.ok_or_else(|| ApiError::new(&specs::INVALID_GRANT_TOKEN, "Invalid grant token"))
 }
 
 fn bind(context: &Context<'_>, arn: &str) -> Result<Bound> {
-    context
-        .backend
-        .catalog
-        .read(|c| Bound::find(c, arn))
-        .ok_or_else(|| {
-            ApiError::new(
-                &specs::INVALID_ARN,
-                format!("ARN does not refer to a valid principal: {arn}"),
-            )
-        })
+    context.backend.catalog.read(|c| Bound::find(c, arn)).ok_or_else(|| {
+        ApiError::new(
+            &specs::INVALID_ARN,
+            format!("ARN does not refer to a valid principal: {arn}"),
+        )
+    })
 }
 
 fn removal(key: &Key, id: &str, dry_run: Option<bool>) -> Result<Attributes> {
@@ -216,20 +176,12 @@ fn entry(catalog: &Catalog, key_arn: &str, id: &str, grant: &Grant) -> GrantList
         grantee_principal: Some(grant.grantee.shown(catalog)),
         retiring_principal: grant.retiring.as_ref().map(|bound| bound.shown(catalog)),
         issuing_account: Some(policy::root(&grant.issuing_account)),
-        operations: grant
-            .operations
-            .iter()
-            .map(|name| GrantOperation::parse(name))
-            .collect(),
+        operations: grant.operations.iter().map(|name| GrantOperation::parse(name)).collect(),
         constraints: grant.constraint.shown(),
         ..GrantListEntry::default()
     }
 }
 
 fn listed((grants, next_marker): (Vec<GrantListEntry>, Option<String>)) -> ListGrantsOutput {
-    ListGrantsOutput {
-        grants: Some(grants),
-        truncated: Some(next_marker.is_some()),
-        next_marker,
-    }
+    ListGrantsOutput { grants: Some(grants), truncated: Some(next_marker.is_some()), next_marker }
 }

@@ -41,9 +41,7 @@ pub(super) async fn create_key(
     let invocation = context.invocation.clone();
     let record =
         create_once_free(context, invocation, create, internal_failure, internal_failure).await?;
-    Ok(CreateKeyOutput {
-        key_metadata: Some(metadata(&Key::parse(&record), &record)),
-    })
+    Ok(CreateKeyOutput { key_metadata: Some(metadata(&Key::parse(&record), &record)) })
 }
 
 pub(super) async fn describe_key(
@@ -52,19 +50,15 @@ pub(super) async fn describe_key(
 ) -> Result<DescribeKeyOutput> {
     grants::check_tokens(&input.grant_tokens)?;
     let key = Usage::new(&input.key_id, plain(context)).key(context).await?;
-    Ok(DescribeKeyOutput {
-        key_metadata: Some(metadata(&key, &key.record)),
-    })
+    Ok(DescribeKeyOutput { key_metadata: Some(metadata(&key, &key.record)) })
 }
 
 pub(super) async fn list_keys(
     context: &Context<'_>,
     input: ListKeysInput,
 ) -> Result<ListKeysOutput> {
-    let shared = input
-        .resource_owners
-        .unwrap_or_default()
-        .contains(&ResourceOwnerType::OtherAccountsViaRam);
+    let shared =
+        input.resource_owners.unwrap_or_default().contains(&ResourceOwnerType::OtherAccountsViaRam);
     checks::not_given(&[("keys that are shared through AWS RAM", shared)])?;
     let page = Page::of(context, input.marker, input.limit)?;
     context.catch_up().await?;
@@ -76,11 +70,7 @@ pub(super) async fn list_keys(
             Some((&place.name, KeyListEntry { key_id, key_arn }))
         }))
     });
-    Ok(ListKeysOutput {
-        keys: Some(keys),
-        truncated: Some(next_marker.is_some()),
-        next_marker,
-    })
+    Ok(ListKeysOutput { keys: Some(keys), truncated: Some(next_marker.is_some()), next_marker })
 }
 
 pub(super) async fn update_key_description(
@@ -106,10 +96,7 @@ pub(super) async fn schedule_key_deletion(
     let schedule = |key: &Key| {
         key.check_not_pending().map_err(key_error)?;
         let at = super::now(context)?.after(key::days(days));
-        Ok(attributes([
-            (STATE, KeyState::PendingDeletion.name()),
-            (DELETE_AT, &at.0.to_string()),
-        ]))
+        Ok(attributes([(STATE, KeyState::PendingDeletion.name()), (DELETE_AT, &at.0.to_string())]))
     };
     let status = Status::of(&update(context, &input.key_id, &schedule).await?);
     Ok(ScheduleKeyDeletionOutput {
@@ -132,9 +119,7 @@ pub(super) async fn cancel_key_deletion(
         Ok(attributes([(STATE, KeyState::Disabled.name()), (DELETE_AT, "")]))
     };
     update(context, &input.key_id, &cancel).await?;
-    Ok(CancelKeyDeletionOutput {
-        key_id: Some(key_id(context, &input.key_id)?.arn()),
-    })
+    Ok(CancelKeyDeletionOutput { key_id: Some(key_id(context, &input.key_id)?.arn()) })
 }
 
 /// The time until a deletion. The default is the longest.

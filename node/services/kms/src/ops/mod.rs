@@ -49,10 +49,8 @@ fn key_ref<'a>(context: &'a Context<'_>, id: &'a str) -> Result<KeyRef<'a>> {
 
 /// Reads a `KeyId` of an operation that accepts no alias.
 fn key_id<'a>(context: &'a Context<'_>, id: &'a str) -> Result<KeyRef<'a>> {
-    let (name, message) = (
-        key_ref(context, id)?,
-        "Key Aliases are not supported for this operation.",
-    );
+    let (name, message) =
+        (key_ref(context, id)?, "Key Aliases are not supported for this operation.");
     match name.name {
         KeyName::Id(_) => Ok(name),
         KeyName::Alias(_) => Err(ApiError::new(&specs::INVALID_ARN, message)),
@@ -62,11 +60,7 @@ fn key_id<'a>(context: &'a Context<'_>, id: &'a str) -> Result<KeyRef<'a>> {
 /// A key by its id or ARN, with all changes that were acknowledged before the call.
 async fn current(context: &Context<'_>, id: &str) -> Result<StoredKey> {
     context.catch_up().await?;
-    context
-        .service
-        .store
-        .find(key_id(context, id)?)
-        .map_err(key_error)
+    context.service.store.find(key_id(context, id)?).map_err(key_error)
 }
 
 /// Like [`current`], but rejects AWS managed keys, whatever the mode is.
@@ -94,15 +88,8 @@ async fn update(
             Err(error) if context.may_be_retry() => (Attributes::new(), u64::MAX, Some(error)),
             Err(error) => return Err(error),
         };
-        let set = SetAttributes {
-            key: Some(key.place.clone()),
-            changes,
-            version,
-        };
-        match (
-            context.catalog_answer(CatalogOp::SetAttributes(set)).await?,
-            error,
-        ) {
+        let set = SetAttributes { key: Some(key.place.clone()), changes, version };
+        match (context.catalog_answer(CatalogOp::SetAttributes(set)).await?, error) {
             (CatalogAnswer::Resource(record), _) => {
                 // Services use keys from the local catalog, and must see the change from now on.
                 context.catch_up().await?;
@@ -149,11 +136,7 @@ fn own(context: &Context<'_>, kind: ResourceType, name: &str) -> ResourceKey {
 /// The cluster's time. A node with a wrong clock must not shorten a waiting period.
 fn now(context: &Context<'_>) -> Result<Millis> {
     let catalog = &context.backend.catalog;
-    catalog
-        .group()
-        .knows_time()
-        .then(|| catalog.time())
-        .ok_or_else(error::service_unavailable)
+    catalog.group().knows_time().then(|| catalog.time()).ok_or_else(error::service_unavailable)
 }
 
 fn date(time: Millis) -> Option<Timestamp> {
@@ -173,11 +156,7 @@ impl Page {
         let list = List::of(&[context.call.operation.0.name]);
         let after = marker.map_or(Ok(String::new()), |marker| list.open(&marker));
         let after = after.map_err(|_| ApiError::new(&specs::INVALID_MARKER, "Invalid marker"))?;
-        Ok(Page {
-            list,
-            after,
-            size: limit.unwrap_or(PAGE_ITEMS) as usize,
-        })
+        Ok(Page { list, after, size: limit.unwrap_or(PAGE_ITEMS) as usize })
     }
 
     /// The page's items and the next marker, from items in the order of their names.
@@ -185,14 +164,10 @@ impl Page {
         &self,
         items: impl IntoIterator<Item = (N, T)>,
     ) -> (Vec<T>, Option<String>) {
-        let rest = items
-            .into_iter()
-            .filter(|(name, _)| name.as_ref() > self.after.as_str());
+        let rest = items.into_iter().filter(|(name, _)| name.as_ref() > self.after.as_str());
         let (page, has_more) = page::take(rest, self.size);
-        let marker = page
-            .last()
-            .filter(|_| has_more)
-            .map(|(name, _)| self.list.token(name.as_ref()));
+        let marker =
+            page.last().filter(|_| has_more).map(|(name, _)| self.list.token(name.as_ref()));
         (page.into_iter().map(|(_, item)| item).collect(), marker)
     }
 }

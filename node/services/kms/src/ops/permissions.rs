@@ -83,21 +83,13 @@ impl<'a> Usage<'a> {
         if name.starts_with("alias/") {
             permission.keys.add("kms:RequestAlias", name);
         }
-        Usage {
-            id: id.to_owned(),
-            permission,
-        }
+        Usage { id: id.to_owned(), permission }
     }
 
     /// The current key. It is authorized again, because its alias or its policy may have changed.
     pub(super) async fn key(&self, context: &Context<'_>) -> Result<StoredKey> {
         let (account, name) = (context.call.caller.account.as_str(), key_ref(context, &self.id)?);
-        let key = context
-            .service
-            .store
-            .find_or_create(account, name)
-            .await
-            .map_err(key_error)?;
+        let key = context.service.store.find_or_create(account, name).await.map_err(key_error)?;
         authorize_again(context, &key, &self.permission)?;
         Ok(key)
     }
@@ -133,11 +125,7 @@ fn authorize(context: &Context<'_>, key: &Key, permission: &Permission<'_>) -> R
     {
         return Ok(());
     }
-    context.deny(
-        &permission.action(),
-        &target.arn,
-        "because the key belongs to another account",
-    )
+    context.deny(&permission.action(), &target.arn, "because the key belongs to another account")
 }
 
 fn on_key(context: &Context<'_>, id: &str, permission: Permission<'_>) -> Result<()> {
@@ -161,11 +149,7 @@ fn on_named(context: &Context<'_>, name: KeyRef<'_>, permission: &Permission<'_>
 }
 
 fn on_account(context: &Context<'_>, action: &str, keys: Keys) -> Result<()> {
-    context.authorize(
-        action,
-        &Target::any(),
-        &with_common_keys(keys, &context.requester),
-    )
+    context.authorize(action, &Target::any(), &with_common_keys(keys, &context.requester))
 }
 
 fn on_alias(context: &Context<'_>, alias: &str) -> Result<()> {
@@ -211,11 +195,9 @@ fn create_grant(context: &Context<'_>, input: &CreateGrantInput) -> Result<()> {
 fn list_retirable_grants(context: &Context<'_>, principal: &str) -> Result<()> {
     on_account(context, &context.action(), Keys::default())?;
     match Arn::parse(principal) {
-        Some(arn) if arn.account != context.call.caller.account.as_str() => context.deny(
-            &context.action(),
-            "*",
-            "because the principal belongs to another account",
-        ),
+        Some(arn) if arn.account != context.call.caller.account.as_str() => {
+            context.deny(&context.action(), "*", "because the principal belongs to another account")
+        }
         _ => Ok(()),
     }
 }
@@ -227,11 +209,7 @@ fn retire_grant(context: &Context<'_>, input: &RetireGrantInput) -> Result<()> {
     if context.may_be_retry() && key.is_ok_and(|key| !key.grants.contains_key(&grant)) {
         return Ok(());
     }
-    on_key(
-        context,
-        &id,
-        Permission::new("RetireGrant", Detail::Retirement(&grant)),
-    )
+    on_key(context, &id, Permission::new("RetireGrant", Detail::Retirement(&grant)))
 }
 
 /// No service of a node creates grants.

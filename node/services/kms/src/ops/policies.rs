@@ -29,12 +29,7 @@ pub(super) async fn put_key_policy(
 ) -> Result<Done> {
     checks::policy_name(input.policy_name.as_deref())?;
     let put = |key: &Key| {
-        check(
-            context,
-            key,
-            &input.policy,
-            input.bypass_policy_lockout_safety_check,
-        )?;
+        check(context, key, &input.policy, input.bypass_policy_lockout_safety_check)?;
         Ok(attributes([(POLICY, &input.policy)]))
     };
     update(context, &input.key_id, &put).await.map(|_| Done {})
@@ -68,26 +63,16 @@ pub(super) fn check(
     }
     let new =
         Policy::parse(&key.target.arn, json, PolicyKind::Key).map_err(errors::malformed_policy)?;
-    let target = Target {
-        policy: Some(Arc::new(new)),
-        ..Target::clone(&key.target)
-    };
-    let (store, permission) = (
-        &context.service.store,
-        Permission::new("PutKeyPolicy", Detail::None),
-    );
+    let target = Target { policy: Some(Arc::new(new)), ..Target::clone(&key.target) };
+    let (store, permission) =
+        (&context.service.store, Permission::new("PutKeyPolicy", Detail::None));
     let may_update = |who: &Requester| {
         let (_, keys) = permission.on(store, who, key);
-        store
-            .access
-            .decide(who, &permission.action(), &target, &keys)
-            .is_allowed()
+        store.access.decide(who, &permission.action(), &target, &keys).is_allowed()
     };
     // Outside enforce mode the caller needs no rights, so it is enough that the root keeps them.
     let (account, arn) = (key.place.account.clone(), policy::root(&key.place.account));
-    let root = context
-        .requester
-        .with_identity(Identity::new(Principal::Root { account, arn }));
+    let root = context.requester.with_identity(Identity::new(Principal::Root { account, arn }));
     if bypass == Some(true)
         || may_update(&context.requester)
         || (store.access.mode() != Mode::Enforce && may_update(&root))

@@ -41,11 +41,7 @@ pub(super) async fn get_key_rotation_status(
     input: GetKeyRotationStatusInput,
 ) -> Result<GetKeyRotationStatusOutput> {
     let key = current(context, &input.key_id).await?;
-    let (days, next) = key
-        .status
-        .rotation
-        .filter(|_| key.check_not_pending().is_ok())
-        .unzip();
+    let (days, next) = key.status.rotation.filter(|_| key.check_not_pending().is_ok()).unzip();
     Ok(GetKeyRotationStatusOutput {
         key_rotation_enabled: Some(days.is_some()),
         key_id: Some(key.arn()),
@@ -62,9 +58,7 @@ pub(super) async fn rotate_key_on_demand(
     let rotate = |key: &Key| {
         key.check_enabled().map_err(key_error)?;
         let rotations = key.materials.iter().filter_map(|material| material.rotation);
-        let count = rotations
-            .filter(|(_, cause)| *cause == RotationType::OnDemand)
-            .count();
+        let count = rotations.filter(|(_, cause)| *cause == RotationType::OnDemand).count();
         if count >= ON_DEMAND_ROTATIONS_MAX {
             let message = format!("The key has reached its limit of {count} on-demand rotations.");
             return Err(errors::limit_exceeded(message));
@@ -72,9 +66,7 @@ pub(super) async fn rotate_key_on_demand(
         Ok(key.rotation(now(context)?, RotationType::OnDemand))
     };
     update(context, &input.key_id, &rotate).await?;
-    Ok(RotateKeyOnDemandOutput {
-        key_id: Some(key_id(context, &input.key_id)?.arn()),
-    })
+    Ok(RotateKeyOnDemandOutput { key_id: Some(key_id(context, &input.key_id)?.arn()) })
 }
 
 pub(super) async fn list_key_rotations(
@@ -84,26 +76,21 @@ pub(super) async fn list_key_rotations(
     let key = current(context, &input.key_id).await?;
     let skipped =
         usize::from(input.include_key_material != Some(IncludeKeyMaterial::AllKeyMaterial));
-    let entries = key
-        .materials
-        .iter()
-        .enumerate()
-        .skip(skipped)
-        .map(|(number, material)| {
-            let (time, rotation_type) = material.rotation.unzip();
-            let entry = RotationsListEntry {
-                key_id: Some(key.arn()),
-                key_material_id: Some(material.id.clone()),
-                key_material_state: Some(match number + 1 == key.materials.len() {
-                    true => KeyMaterialState::Current,
-                    false => KeyMaterialState::NonCurrent,
-                }),
-                rotation_date: time.and_then(date),
-                rotation_type,
-                ..RotationsListEntry::default()
-            };
-            (format!("{number:05}"), entry)
-        });
+    let entries = key.materials.iter().enumerate().skip(skipped).map(|(number, material)| {
+        let (time, rotation_type) = material.rotation.unzip();
+        let entry = RotationsListEntry {
+            key_id: Some(key.arn()),
+            key_material_id: Some(material.id.clone()),
+            key_material_state: Some(match number + 1 == key.materials.len() {
+                true => KeyMaterialState::Current,
+                false => KeyMaterialState::NonCurrent,
+            }),
+            rotation_date: time.and_then(date),
+            rotation_type,
+            ..RotationsListEntry::default()
+        };
+        (format!("{number:05}"), entry)
+    });
     let (rotations, next_marker) = Page::of(context, input.marker, input.limit)?.take(entries);
     Ok(ListKeyRotationsOutput {
         rotations: Some(rotations),

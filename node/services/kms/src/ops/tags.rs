@@ -22,10 +22,7 @@ pub(super) async fn untag_resource(
 ) -> Result<Done> {
     let key = changeable(context, &input.key_id).await?;
     key.check_not_pending().map_err(key_error)?;
-    let untag = UntagResource {
-        key: Some(key.place.clone()),
-        tag_keys: input.tag_keys,
-    };
+    let untag = UntagResource { key: Some(key.place.clone()), tag_keys: input.tag_keys };
     execute(context, "Key", CatalogOp::UntagResource(untag)).await
 }
 

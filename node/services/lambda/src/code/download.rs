@@ -28,9 +28,7 @@ pub(crate) fn url(
 ) -> Result<String, ApiError> {
     let (backend, key) = (request.backend, key(function, id));
     let secret = backend.catalog.resource_here(&key).and_then(|zip| secret(&zip));
-    let (secret, now) = secret
-        .zip(backend.env.clock.stamp())
-        .ok_or_else(service_unavailable)?;
+    let (secret, now) = secret.zip(backend.env.clock.stamp()).ok_or_else(service_unavailable)?;
     let expires = (now.0 + VALID_MS).to_string();
     let signature = hex::encode(hmac::sign(&secret, expires.as_bytes()));
     // The endpoint may end with the operation's own path.
@@ -44,11 +42,7 @@ pub(crate) fn route<'a>(
     slots: &'a Arc<Semaphore>,
     head: &'a Parts,
 ) -> Option<Responding<'a>> {
-    let path = head
-        .uri
-        .path()
-        .strip_prefix(PATH)
-        .filter(|_| head.method == Method::GET)?;
+    let path = head.uri.path().strip_prefix(PATH).filter(|_| head.method == Method::GET)?;
     Some(Box::pin(async move {
         download(backend, slots, path).await.unwrap_or_else(|status| {
             let mut response = Response::default();
@@ -69,18 +63,8 @@ async fn download(
     };
     let slot = slots.clone().try_acquire_owned().map_err(|_| unavailable)?;
     let (account, region) = (account.to_owned(), region.to_owned());
-    let key = key(
-        &ResourceKey {
-            account,
-            region,
-            ..ResourceKey::default()
-        },
-        id,
-    );
-    let zip = backend
-        .catalog
-        .resource::<Zip>(&key, backend.limits.timeout)
-        .await;
+    let key = key(&ResourceKey { account, region, ..ResourceKey::default() }, id);
+    let zip = backend.catalog.resource::<Zip>(&key, backend.limits.timeout).await;
     let zip = zip.map_err(|_| unavailable)?.ok_or(denied)?;
     let now = backend.env.clock.stamp().ok_or(unavailable)?;
     if !is_valid(&secret(&zip).ok_or(denied)?, expires, signature, now.0) {
@@ -93,26 +77,16 @@ async fn download(
     });
     let response = Response::builder().header(CONTENT_TYPE, "application/zip");
     let response = response.header(CONTENT_LENGTH, zip.bytes);
-    response
-        .body(Body::Stream(pieces.boxed()))
-        .map_err(|_| unavailable)
+    response.body(Body::Stream(pieces.boxed())).map_err(|_| unavailable)
 }
 
 fn is_valid(secret: &hmac::Key, expires: &str, signature: &str, now_ms: u64) -> bool {
-    hmac::verify(
-        secret,
-        expires.as_bytes(),
-        &hex::decode(signature).unwrap_or_default(),
-    )
-    .is_ok()
+    hmac::verify(secret, expires.as_bytes(), &hex::decode(signature).unwrap_or_default()).is_ok()
         && expires.parse().is_ok_and(|expires_ms: u64| now_ms < expires_ms)
 }
 
 fn secret(zip: &View<Zip>) -> Option<hmac::Key> {
-    Some(hmac::Key::new(
-        hmac::HMAC_SHA256,
-        zip.record.attributes.get(SECRET)?.as_bytes(),
-    ))
+    Some(hmac::Key::new(hmac::HMAC_SHA256, zip.record.attributes.get(SECRET)?.as_bytes()))
 }
 
 #[cfg(test)]

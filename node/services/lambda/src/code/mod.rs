@@ -53,10 +53,7 @@ impl<Owner: Resource> Resource for Zip<Owner> {
 
     fn parse(record: &ResourceRecord) -> Self {
         let bytes = record.attributes.get(SIZE).and_then(|size| size.parse().ok());
-        Zip {
-            owner: PhantomData,
-            bytes: bytes.unwrap_or(0),
-        }
+        Zip { owner: PhantomData, bytes: bytes.unwrap_or(0) }
     }
 }
 
@@ -70,18 +67,9 @@ pub(crate) async fn check(backend: &Backend, function: &str, zip: Bytes) -> Resu
     let check = move || {
         archive::open(Cursor::new(&zip[..])).map_err(errors::invalid)?;
         let sha256 = BASE64_STANDARD.encode(digest(&SHA256, &zip));
-        Ok(Code {
-            id,
-            sha256,
-            bytes: zip.len() as u64,
-        })
+        Ok(Code { id, sha256, bytes: zip.len() as u64 })
     };
-    backend
-        .env
-        .io
-        .compute(check)
-        .await
-        .map_err(|_| internal_failure())?
+    backend.env.io.compute(check).await.map_err(|_| internal_failure())?
 }
 
 /// Stores a whole file.
@@ -130,16 +118,9 @@ pub async fn append(
     data: Bytes,
 ) -> Result<(), ApiError> {
     let backend = request.backend;
-    let entries = vec![RecordEntry {
-        data,
-        ..RecordEntry::default()
-    }];
+    let entries = vec![RecordEntry { data, ..RecordEntry::default() }];
     let put = ShardOp::Put(PutRecords { entries });
-    match backend
-        .internal()
-        .shard_once(file, fresh_invocation(&backend.env), put)
-        .await
-    {
+    match backend.internal().shard_once(file, fresh_invocation(&backend.env), put).await {
         Ok(ShardAnswer::Placed(placed)) if placed.first == index => Ok(()),
         Err(RouteError::Busy(_)) => Err(request.call.framing.throttled()),
         _ => Err(service_unavailable()),
@@ -153,10 +134,7 @@ pub async fn read<Owner: Resource>(
     id: &str,
     offset: u64,
 ) -> Result<Bytes, ApiError> {
-    let zip = backend
-        .catalog
-        .resource::<Zip<Owner>>(&key(owner, id), backend.limits.timeout)
-        .await;
+    let zip = backend.catalog.resource::<Zip<Owner>>(&key(owner, id), backend.limits.timeout).await;
     let zip = zip.map_err(|_| service_unavailable())?;
     let zip = zip.ok_or_else(|| errors::not_found("The code was deleted."))?;
     if offset >= zip.bytes {
@@ -168,10 +146,7 @@ pub async fn read<Owner: Resource>(
         bytes_max: PIECE_BYTES,
         ..ReadRecords::default()
     };
-    let found = backend
-        .internal()
-        .records(zip.partition(0), question, Duration::ZERO)
-        .await;
+    let found = backend.internal().records(zip.partition(0), question, Duration::ZERO).await;
     let piece = found.ok().and_then(|found| found.ok()?.records.pop());
     let start = (offset % PIECE_BYTES) as usize;
     let piece = piece.filter(|piece| piece.index == question.from && start < piece.data.len());
@@ -183,29 +158,17 @@ pub async fn read<Owner: Resource>(
 pub async fn discard(backend: &Backend, owner: &ResourceKey, id: &str) {
     // Nodes of an earlier level could not read the command.
     if backend.catalog.read(|c| c.may_have(owner.resource_type())) {
-        drop(
-            backend
-                .internal()
-                .catalog(CatalogOp::DeleteResource(key(owner, id)))
-                .await,
-        );
+        drop(backend.internal().catalog(CatalogOp::DeleteResource(key(owner, id))).await);
     }
 }
 
 /// The settings of a new shard of code.
 pub(crate) fn newer_settings(key: &ResourceKey, machine: &Machine) -> Option<Bytes> {
-    let settings = Configure {
-        version: 1,
-        retention_ms: RETENTION_MS,
-        ..Configure::default()
-    };
+    let settings = Configure { version: 1, retention_ms: RETENTION_MS, ..Configure::default() };
     (TYPES.contains(&key.resource_type()) && machine.as_shard()?.config_version() == 0)
         .then(|| ShardCommand::own(ShardOp::Configure(settings)))
 }
 
 fn key(owner: &ResourceKey, id: &str) -> ResourceKey {
-    ResourceKey {
-        name: id.to_owned(),
-        ..owner.with_type(owner.resource_type().code())
-    }
+    ResourceKey { name: id.to_owned(), ..owner.with_type(owner.resource_type().code()) }
 }

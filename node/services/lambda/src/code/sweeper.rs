@@ -53,11 +53,5 @@ impl CodeSweeper {
 }
 
 fn is_listed(catalog: &Catalog, code: &ResourceKey) -> Option<bool> {
-    Some(
-        catalog
-            .resource(&code.code_owner()?)?
-            .attributes
-            .get(CODE_IDS)?
-            .contains(&code.name),
-    )
+    Some(catalog.resource(&code.code_owner()?)?.attributes.get(CODE_IDS)?.contains(&code.name))
 }

@@ -22,11 +22,7 @@ pub(crate) async fn create_alias(
         revision_id: None,
     };
     let after = change(context, name, |function| {
-        if function
-            .aliases
-            .insert(update.name.clone(), Alias::default())
-            .is_some()
-        {
+        if function.aliases.insert(update.name.clone(), Alias::default()).is_some() {
             let arn = name.at(&update.name).arn();
             return Err(errors::conflict(format!("Alias already exists: {arn}")));
         }
@@ -40,9 +36,7 @@ pub(crate) async fn update_alias(
     input: UpdateAliasInput,
 ) -> Result<AliasConfiguration> {
     let name = &unqualified(context, &input.function_name)?;
-    let after = change(context, name, |function| {
-        apply(context, name, function, input.clone())
-    });
+    let after = change(context, name, |function| apply(context, name, function, input.clone()));
     show(name, &after.await?, &input.name)
 }
 
@@ -79,10 +73,7 @@ pub(crate) async fn list_aliases(
         .filter(|(_, alias)| input.function_version.iter().all(|wanted| alias.uses(wanted)))
         .filter_map(|(alias, _)| Some((alias.clone(), show(name, &function, alias).ok()?)));
     let (aliases, next_marker) = Page::new(context, input.marker, input.max_items)?.take(all);
-    Ok(ListAliasesOutput {
-        next_marker,
-        aliases,
-    })
+    Ok(ListAliasesOutput { next_marker, aliases })
 }
 
 fn apply(
@@ -91,20 +82,15 @@ fn apply(
     function: &mut Function,
     input: UpdateAliasInput,
 ) -> Result<()> {
-    let mut alias = function
-        .aliases
-        .remove(&input.name)
-        .ok_or_else(|| missing(name, &input.name))?;
+    let mut alias =
+        function.aliases.remove(&input.name).ok_or_else(|| missing(name, &input.name))?;
     revise(context, &mut alias.revision, &input.revision_id)?;
     alias.version = input.function_version.unwrap_or(alias.version);
     alias.description = input.description.unwrap_or(alias.description);
     if let Some(routing) = input.routing_config {
         let mut weights = routing.additional_version_weights.unwrap_or_default();
         alias.weighted = weights.pop_first();
-        ensure!(
-            weights.is_empty(),
-            "AdditionalVersionWeights can have only one version."
-        );
+        ensure!(weights.is_empty(), "AdditionalVersionWeights can have only one version.");
     }
     let main = version(function, &name.at(&alias.version))?;
     if let Some((second, _)) = &alias.weighted {
@@ -125,11 +111,7 @@ fn apply(
 }
 
 fn show(name: &FunctionName, function: &Function, alias: &str) -> Result<AliasConfiguration> {
-    let found = function
-        .aliases
-        .get(alias)
-        .ok_or_else(|| missing(name, alias))?
-        .clone();
+    let found = function.aliases.get(alias).ok_or_else(|| missing(name, alias))?.clone();
     Ok(AliasConfiguration {
         alias_arn: Some(name.at(alias).arn()),
         name: Some(alias.to_owned()),

@@ -27,9 +27,7 @@ pub(crate) async fn get_function(
             ..FunctionCodeLocation::default()
         }),
         tags: (!tags.is_empty()).then(|| tags.clone()),
-        concurrency: reserved.map(|_| Concurrency {
-            reserved_concurrent_executions: reserved,
-        }),
+        concurrency: reserved.map(|_| Concurrency { reserved_concurrent_executions: reserved }),
     })
 }
 
@@ -50,10 +48,7 @@ pub(crate) async fn get_function_code_signing_config(
     let name = unqualified(context, &input.function_name)?;
     current(context, &name).await?;
     let function_name = name.key.name;
-    Ok(GetFunctionCodeSigningConfigOutput {
-        code_signing_config_arn: None,
-        function_name,
-    })
+    Ok(GetFunctionCodeSigningConfigOutput { code_signing_config_arn: None, function_name })
 }
 
 pub(crate) async fn list_functions(
@@ -77,20 +72,14 @@ pub(crate) async fn list_functions(
     });
     let all = keys.into_iter().filter_map(|key| {
         let function = context.backend.catalog.resource_here::<Function>(&key)?;
-        let name = FunctionName {
-            key,
-            qualifier: None,
-        };
+        let name = FunctionName { key, qualifier: None };
         Some(match input.function_version {
             Some(_) => versions(&name, &function).collect(),
             None => vec![listed(&name, &function.latest)],
         })
     });
     let (functions, next_marker) = page.take(all.flatten());
-    Ok(ListFunctionsOutput {
-        next_marker,
-        functions,
-    })
+    Ok(ListFunctionsOutput { next_marker, functions })
 }
 
 pub(crate) async fn list_versions_by_function(
@@ -101,35 +90,25 @@ pub(crate) async fn list_versions_by_function(
     let page = Page::new(context, input.marker, input.max_items)?;
     let function = current(context, &name).await?;
     let (versions, next_marker) = page.take(versions(&name, &function));
-    Ok(ListVersionsByFunctionOutput {
-        next_marker,
-        versions,
-    })
+    Ok(ListVersionsByFunctionOutput { next_marker, versions })
 }
 
 pub(super) fn version<'a>(function: &'a Function, name: &FunctionName) -> Result<&'a Arc<Version>> {
-    function
-        .version(name.qualifier_or_latest())
-        .ok_or_else(|| name.not_found())
+    function.version(name.qualifier_or_latest()).ok_or_else(|| name.not_found())
 }
 
 fn versions(
     name: &FunctionName,
     function: &Function,
 ) -> impl Iterator<Item = (String, FunctionConfiguration)> {
-    function
-        .versions()
-        .map(|version| listed(&name.at(&version.name), version))
+    function.versions().map(|version| listed(&name.at(&version.name), version))
 }
 
 /// A version with its sort key. Lists show no states.
 fn listed(name: &FunctionName, version: &Version) -> (String, FunctionConfiguration) {
     let mut shown = configuration(name, version);
     (shown.state, shown.last_update_status) = (None, None);
-    (
-        format!("{} {:020}", name.key.name, version.name.parse().unwrap_or(0_u64)),
-        shown,
-    )
+    (format!("{} {:020}", name.key.name, version.name.parse().unwrap_or(0_u64)), shown)
 }
 
 pub(super) fn configuration(name: &FunctionName, version: &Version) -> FunctionConfiguration {
@@ -153,22 +132,17 @@ pub(super) fn configuration(name: &FunctionName, version: &Version) -> FunctionC
         description: Some(config.description),
         timeout: Some(config.timeout_seconds),
         memory_size: Some(config.memory_mb),
-        dead_letter_config: config.dead_letter_arn.map(|arn| DeadLetterConfig {
-            target_arn: Some(arn),
-        }),
-        environment: (!config.environment.is_empty()).then_some(EnvironmentResponse {
-            variables: Some(config.environment),
-        }),
+        dead_letter_config: config
+            .dead_letter_arn
+            .map(|arn| DeadLetterConfig { target_arn: Some(arn) }),
+        environment: (!config.environment.is_empty())
+            .then_some(EnvironmentResponse { variables: Some(config.environment) }),
         architectures: Architecture::parse(&config.architecture).map(|only| vec![only]),
         state: Some(State::Active),
         last_update_status: Some(LastUpdateStatus::Successful),
         package_type: Some(PackageType::Zip),
-        tracing_config: Some(TracingConfigResponse {
-            mode: Some(TracingMode::PassThrough),
-        }),
-        ephemeral_storage: Some(EphemeralStorage {
-            size: super::settings::STORAGE_MB,
-        }),
+        tracing_config: Some(TracingConfigResponse { mode: Some(TracingMode::PassThrough) }),
+        ephemeral_storage: Some(EphemeralStorage { size: super::settings::STORAGE_MB }),
         snap_start: Some(SnapStartResponse {
             apply_on: Some(SnapStartApplyOn::None),
             optimization_status: Some(SnapStartOptimizationStatus::Off),

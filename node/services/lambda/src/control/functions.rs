@@ -29,10 +29,7 @@ pub(crate) async fn create_function(
     let (backend, name) = (context.backend, &unqualified(context, &input.function_name)?);
     let is_own = name.key.account == context.call.caller.account.as_str();
     ensure!(is_own, "A function cannot be created in another account.");
-    ensure!(
-        name.key.name.len() <= 64,
-        "A function's name has at most 64 characters."
-    );
+    ensure!(name.key.name.len() <= 64, "A function's name has at most 64 characters.");
     let config = settings::initial(&input)?;
     let tags = tags::check(input.tags.unwrap_or_default())?;
     let call = hex::encode(&context.invocation);
@@ -67,9 +64,7 @@ pub(crate) async fn create_function(
         let created = create_once_free(context, invocation, command, exists, service_unavailable);
         Ok(Function::parse(&created.await?))
     };
-    Ok(show(
-        &upload(context, name, &function.latest.code.id, &zip, create).await?,
-    ))
+    Ok(show(&upload(context, name, &function.latest.code.id, &zip, create).await?))
 }
 
 pub(crate) async fn update_function_code(
@@ -166,9 +161,8 @@ pub(crate) async fn delete_function(
         change(context, name, |function| delete_version(function, qualifier)).await?;
     } else {
         context.catch_up().await?;
-        let ids = backend
-            .catalog
-            .read(|c| c.resource(&name.key)?.attributes.get(CODE_IDS).cloned());
+        let ids =
+            backend.catalog.read(|c| c.resource(&name.key)?.attributes.get(CODE_IDS).cloned());
         let delete = CatalogOp::DeleteResource(name.key.clone());
         // Nodes of an earlier level could not read the command.
         if !backend.catalog.read(|c| c.may_have(Function::TYPE))
@@ -182,29 +176,19 @@ pub(crate) async fn delete_function(
         futures::future::join_all(discards).await;
         context.catch_up().await?;
     }
-    Ok(DeleteFunctionOutput {
-        status_code: Some(204),
-    })
+    Ok(DeleteFunctionOutput { status_code: Some(204) })
 }
 
 /// A missing version is no error on AWS.
 fn delete_version(function: &mut Function, version: &str) -> Result<()> {
-    ensure!(
-        version != LATEST,
-        "$LATEST version cannot be deleted without deleting the function."
-    );
-    ensure!(
-        version.parse::<u64>().is_ok(),
-        "Deletion of aliases is not currently supported."
-    );
+    ensure!(version != LATEST, "$LATEST version cannot be deleted without deleting the function.");
+    ensure!(version.parse::<u64>().is_ok(), "Deletion of aliases is not currently supported.");
     if let Some((alias, _)) = function.aliases.iter().find(|(_, alias)| alias.uses(version)) {
         return Err(conflict(format!(
             "Unable to delete version because the following aliases reference it: [{alias}]"
         )));
     }
-    function
-        .published
-        .retain(|_, published| published.name != version);
+    function.published.retain(|_, published| published.name != version);
     function.is_published &= function.published.contains_key(&function.last_number);
     function.policies.remove(version);
     function.event_configs.remove(version);
@@ -240,10 +224,7 @@ fn publish(
 }
 
 fn last_published(name: &FunctionName, function: &Function) -> Result<FunctionConfiguration> {
-    let version = function
-        .published
-        .get(&function.last_number)
-        .ok_or_else(internal_failure)?;
+    let version = function.published.get(&function.last_number).ok_or_else(internal_failure)?;
     Ok(configuration(&name.at(&version.name), version))
 }
 
@@ -259,10 +240,7 @@ async fn upload(
         Ok(()) => commit.await,
         Err(error) => Err(error),
     };
-    if !result
-        .as_ref()
-        .is_ok_and(|function| function.latest.code.id == id)
-    {
+    if !result.as_ref().is_ok_and(|function| function.latest.code.id == id) {
         code::discard(context.backend, &name.key, id).await;
     }
     result
@@ -276,10 +254,7 @@ async fn zip_file<'a>(
     reject(&[
         ("ImageUri", code.image_uri.is_some()),
         ("SourceKMSKeyArn", is_set(&code.source_kms_key_arn)),
-        (
-            "S3ObjectVersion",
-            code.s3_object_version.is_some_and(|version| version != "null"),
-        ),
+        ("S3ObjectVersion", code.s3_object_version.is_some_and(|version| version != "null")),
         (
             "S3ObjectStorageMode REFERENCE",
             code.s3_object_storage_mode == Some(S3ObjectStorageMode::Reference),
@@ -293,9 +268,7 @@ async fn zip_file<'a>(
     let lambda = context.service;
     let slot = timeout(context.backend.limits.timeout, lambda.imports.acquire()).await;
     let slot = slot.map_err(|_| errors::throttled())?.ok();
-    let read = lambda
-        .objects
-        .get(&context.requester, &bucket, &key, archive::ZIPPED_BYTES_MAX);
+    let read = lambda.objects.get(&context.requester, &bucket, &key, archive::ZIPPED_BYTES_MAX);
     let zip = read.await.map_err(|error| match error.spec() {
         spec if spec.fault == Fault::Receiver && spec.json_status != 501 => service_unavailable(),
         spec => invalid(format!(

@@ -16,9 +16,7 @@ pub(crate) async fn put_function_concurrency(
 ) -> Result<Concurrency> {
     let reserved_concurrent_executions = Some(input.reserved_concurrent_executions);
     reserve(context, &input.function_name, reserved_concurrent_executions).await?;
-    Ok(Concurrency {
-        reserved_concurrent_executions,
-    })
+    Ok(Concurrency { reserved_concurrent_executions })
 }
 
 pub(crate) async fn get_function_concurrency(
@@ -99,10 +97,7 @@ pub(crate) async fn list_function_event_invoke_configs(
     let all = function.event_configs.keys();
     let all = all.filter_map(|key| Some((key.clone(), show(&name.at(key), &function).ok()?)));
     let (function_event_invoke_configs, next_marker) = page.take(all);
-    Ok(ListFunctionEventInvokeConfigsOutput {
-        function_event_invoke_configs,
-        next_marker,
-    })
+    Ok(ListFunctionEventInvokeConfigsOutput { function_event_invoke_configs, next_marker })
 }
 
 /// `base` gets the stored settings, and returns those that the request changes.
@@ -118,27 +113,15 @@ async fn configure(
         "You must specify at least one of error handling or destination setting."
     );
     let given = input.destination_config.unwrap_or_default();
-    let on_success = given
-        .on_success
-        .map(|to| to.destination.filter(|arn| !arn.is_empty()));
-    let on_failure = given
-        .on_failure
-        .map(|to| to.destination.filter(|arn| !arn.is_empty()));
+    let on_success = given.on_success.map(|to| to.destination.filter(|arn| !arn.is_empty()));
+    let on_failure = given.on_failure.map(|to| to.destination.filter(|arn| !arn.is_empty()));
     let before = current(context, name).await?;
     let (function_arn, role_arn) = (&name.arn(), &version(&before, name)?.config.role);
     let services = ["s3", "sqs", "sns", "lambda"];
     for (given, services) in [(&on_success, &services[1..]), (&on_failure, &services[..])] {
         if let Some(Some(arn)) = given {
-            destinations::check(
-                context.service,
-                Role {
-                    function_arn,
-                    role_arn,
-                },
-                arn,
-                services,
-            )
-            .await?;
+            destinations::check(context.service, Role { function_arn, role_arn }, arn, services)
+                .await?;
         }
     }
     let after = change(context, name, |function| {
@@ -160,23 +143,15 @@ async fn configure(
 
 fn show(name: &FunctionName, function: &Function) -> Result<FunctionEventInvokeConfig> {
     let qualifier = name.qualifier_or_latest();
-    let config = function
-        .event_configs
-        .get(qualifier)
-        .ok_or_else(|| missing(name))?
-        .clone();
+    let config = function.event_configs.get(qualifier).ok_or_else(|| missing(name))?.clone();
     Ok(FunctionEventInvokeConfig {
         last_modified: Timestamp::from_millis(config.modified_ms),
         function_arn: Some(name.at(qualifier).arn()),
         maximum_retry_attempts: config.retries,
         maximum_event_age_in_seconds: config.age_seconds_max,
         destination_config: Some(DestinationConfig {
-            on_success: Some(OnSuccess {
-                destination: config.on_success,
-            }),
-            on_failure: Some(OnFailure {
-                destination: config.on_failure,
-            }),
+            on_success: Some(OnSuccess { destination: config.on_success }),
+            on_failure: Some(OnFailure { destination: config.on_failure }),
         }),
     })
 }

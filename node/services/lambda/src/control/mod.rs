@@ -37,9 +37,7 @@ fn qualified(
 fn unqualified(context: &Context<'_>, name: &str) -> Result<FunctionName> {
     let mut name = qualified(context, name, &None)?;
     api_lambda::ensure!(
-        name.qualifier
-            .take()
-            .is_none_or(|qualifier| qualifier == crate::function::LATEST),
+        name.qualifier.take().is_none_or(|qualifier| qualifier == crate::function::LATEST),
         "This operation applies to a function, not to one of its versions or aliases."
     );
     Ok(name)
@@ -48,11 +46,7 @@ fn unqualified(context: &Context<'_>, name: &str) -> Result<FunctionName> {
 /// A function with all changes that were acknowledged before the call.
 async fn current(context: &Context<'_>, name: &FunctionName) -> Result<Arc<View<Function>>> {
     context.catch_up().await?;
-    context
-        .backend
-        .catalog
-        .resource_here(&name.key)
-        .ok_or_else(|| name.not_found())
+    context.backend.catalog.resource_here(&name.key).ok_or_else(|| name.not_found())
 }
 
 /// Edits a function and returns the result.
@@ -61,14 +55,8 @@ async fn change(
     name: &FunctionName,
     edit: impl Fn(&mut Function) -> Result<()> + Sync,
 ) -> Result<Function> {
-    change_attributes::edit(
-        context,
-        &name.key,
-        &|| name.not_found(),
-        &edit,
-        Function::attributes,
-    )
-    .await
+    change_attributes::edit(context, &name.key, &|| name.not_found(), &edit, Function::attributes)
+        .await
 }
 
 /// Replaces a revision, if it is the one that the caller expects.
@@ -84,13 +72,7 @@ fn revise(context: &Context<'_>, revision: &mut String, expected: &Option<String
 }
 
 fn now_ms(context: &Context<'_>) -> Result<u64> {
-    Ok(context
-        .backend
-        .env
-        .clock
-        .stamp()
-        .ok_or_else(service_unavailable)?
-        .0)
+    Ok(context.backend.env.clock.stamp().ok_or_else(service_unavailable)?.0)
 }
 
 /// The part of a list that a request asks for.
@@ -106,20 +88,13 @@ impl Page {
         let list = List::of(&[&context.action()]);
         let after = marker.map_or(Ok(String::new()), |marker| list.open(&marker));
         let after = after.map_err(|_| errors::invalid("The Marker is invalid."))?;
-        Ok(Page {
-            list,
-            after,
-            size: size.unwrap_or(PAGE_MAX).min(PAGE_MAX) as usize,
-        })
+        Ok(Page { list, after, size: size.unwrap_or(PAGE_MAX).min(PAGE_MAX) as usize })
     }
 
     /// Takes items with rising sort keys. Returns those of the page, and the next marker.
     fn take<T>(&self, all: impl Iterator<Item = (String, T)>) -> (Option<Vec<T>>, Option<String>) {
         let (items, has_more) = page::take(all.filter(|(key, _)| *key > self.after), self.size);
-        let marker = items
-            .last()
-            .filter(|_| has_more)
-            .map(|(key, _)| self.list.token(key));
+        let marker = items.last().filter(|_| has_more).map(|(key, _)| self.list.token(key));
         (Some(items.into_iter().map(|(_, item)| item).collect()), marker)
     }
 }

@@ -23,14 +23,9 @@ pub(crate) async fn add_permission(
     let (id, statement) = (&input.statement_id, statement(name, &input)?);
     let after = change(context, name, |function| {
         revise(context, revision(function, name)?, &input.revision_id)?;
-        let policy = function
-            .policies
-            .entry(name.qualifier_or_latest().to_owned())
-            .or_default();
+        let policy = function.policies.entry(name.qualifier_or_latest().to_owned()).or_default();
         if policy.statements.iter().any(|other| other["Sid"] == *id) {
-            return Err(conflict(format!(
-                "The statement id ({id}) provided already exists."
-            )));
+            return Err(conflict(format!("The statement id ({id}) provided already exists.")));
         }
         policy.statements.push(statement.clone());
         if policy.document().len() > POLICY_BYTES_MAX {
@@ -40,9 +35,7 @@ pub(crate) async fn add_permission(
         Ok(())
     });
     after.await?;
-    Ok(AddPermissionOutput {
-        statement: Some(statement.to_string()),
-    })
+    Ok(AddPermissionOutput { statement: Some(statement.to_string()) })
 }
 
 pub(crate) async fn remove_permission(
@@ -54,18 +47,10 @@ pub(crate) async fn remove_permission(
     let missing = || not_found(format!("Statement {id} is not found in resource policy."));
     let after = change(context, name, |function| {
         revise(context, revision(function, name)?, &input.revision_id)?;
-        let policy = function
-            .policies
-            .get_mut(name.qualifier_or_latest())
-            .ok_or_else(missing)?;
-        let index = policy
-            .statements
-            .iter()
-            .position(|statement| statement["Sid"] == *id);
+        let policy = function.policies.get_mut(name.qualifier_or_latest()).ok_or_else(missing)?;
+        let index = policy.statements.iter().position(|statement| statement["Sid"] == *id);
         policy.statements.remove(index.ok_or_else(missing)?);
-        function
-            .policies
-            .retain(|_, policy| !policy.statements.is_empty());
+        function.policies.retain(|_, policy| !policy.statements.is_empty());
         Ok(())
     });
     after.await.map(|_| Done {})
@@ -91,19 +76,10 @@ fn revision<'a>(function: &'a mut Function, name: &FunctionName) -> Result<&'a m
     let Some(qualifier) = &name.qualifier else {
         return Ok(&mut Arc::make_mut(&mut function.latest).revision);
     };
-    ensure!(
-        qualifier != LATEST,
-        "We currently do not support adding policies for $LATEST."
-    );
-    let version = function
-        .published
-        .values_mut()
-        .find(|version| version.name == *qualifier);
+    ensure!(qualifier != LATEST, "We currently do not support adding policies for $LATEST.");
+    let version = function.published.values_mut().find(|version| version.name == *qualifier);
     let of_version = version.map(|version| &mut Arc::make_mut(version).revision);
-    let of_alias = function
-        .aliases
-        .get_mut(qualifier)
-        .map(|alias| &mut alias.revision);
+    let of_alias = function.aliases.get_mut(qualifier).map(|alias| &mut alias.revision);
     of_version.or(of_alias).ok_or_else(|| name.not_found())
 }
 
@@ -132,11 +108,7 @@ fn statement(name: &FunctionName, input: &AddPermissionInput) -> Result<Value> {
     for (operator, key, value) in [
         ("StringEquals", "AWS:SourceAccount", &input.source_account),
         ("StringEquals", "aws:PrincipalOrgID", &input.principal_org_id),
-        (
-            "StringEquals",
-            "lambda:EventSourceToken",
-            &input.event_source_token,
-        ),
+        ("StringEquals", "lambda:EventSourceToken", &input.event_source_token),
         ("ArnLike", "AWS:SourceArn", &input.source_arn),
     ] {
         if value.is_some() {

@@ -23,10 +23,7 @@ const RESERVED_VARIABLES: &str = "_HANDLER _X_AMZN_TRACE_ID AWS_ACCESS_KEY AWS_A
 /// The configuration of a new function: an update of AWS's defaults.
 pub(super) fn initial(input: &CreateFunctionInput) -> Result<Configuration> {
     reject(&[
-        (
-            "PackageType Image",
-            input.package_type == Some(PackageType::Image),
-        ),
+        ("PackageType Image", input.package_type == Some(PackageType::Image)),
         ("CodeSigningConfigArn", is_set(&input.code_signing_config_arn)),
         ("TenancyConfig", input.tenancy_config.is_some()),
         ("PublishTo", input.publish_to.is_some()),
@@ -58,33 +55,21 @@ pub(super) fn updated(
     input: UpdateFunctionConfigurationInput,
 ) -> Result<Configuration> {
     let has_vpc = input.vpc_config.is_some_and(|vpc| {
-        vpc.subnet_ids
-            .iter()
-            .chain(&vpc.security_group_ids)
-            .any(|ids| !ids.is_empty())
+        vpc.subnet_ids.iter().chain(&vpc.security_group_ids).any(|ids| !ids.is_empty())
     });
     let logging = input.logging_config.clone().unwrap_or_default();
     let (tracing, snap_start) = (input.tracing_config, input.snap_start);
     reject(&[
         ("VpcConfig", has_vpc),
         ("Layers", input.layers.is_some_and(|all| !all.is_empty())),
-        (
-            "FileSystemConfigs",
-            input.file_system_configs.is_some_and(|all| !all.is_empty()),
-        ),
+        ("FileSystemConfigs", input.file_system_configs.is_some_and(|all| !all.is_empty())),
         ("KMSKeyArn", is_set(&input.kms_key_arn)),
-        (
-            "TracingConfig",
-            tracing.and_then(|own| own.mode) == Some(TracingMode::Active),
-        ),
+        ("TracingConfig", tracing.and_then(|own| own.mode) == Some(TracingMode::Active)),
         (
             "SnapStart",
             snap_start.and_then(|own| own.apply_on) == Some(SnapStartApplyOn::PublishedVersions),
         ),
-        (
-            "EphemeralStorage",
-            input.ephemeral_storage.is_some_and(|own| own.size != STORAGE_MB),
-        ),
+        ("EphemeralStorage", input.ephemeral_storage.is_some_and(|own| own.size != STORAGE_MB)),
         ("LogFormat JSON", logging.log_format == Some(LogFormat::Json)),
         ("ApplicationLogLevel", logging.application_log_level.is_some()),
         ("SystemLogLevel", logging.system_log_level.is_some()),
@@ -94,9 +79,7 @@ pub(super) fn updated(
         ("RuntimeConfig", input.runtime_config.is_some()),
         ("AcceleratorConfig", input.accelerator_config.is_some()),
     ])?;
-    let dead_letters = input
-        .dead_letter_config
-        .map_or(old.dead_letter_arn, |new| new.target_arn);
+    let dead_letters = input.dead_letter_config.map_or(old.dead_letter_arn, |new| new.target_arn);
     let environment = input.environment.map(|new| new.variables.unwrap_or_default());
     let new = Configuration {
         runtime: input.runtime.unwrap_or(old.runtime),
@@ -115,11 +98,7 @@ pub(super) fn updated(
 }
 
 fn check_values(config: &Configuration) -> Result<()> {
-    let Configuration {
-        runtime,
-        environment,
-        ..
-    } = config;
+    let Configuration { runtime, environment, .. } = config;
     ensure!(
         !runtime.is_empty() && !config.handler.is_empty(),
         "Runtime and Handler are mandatory parameters for functions created with deployment \
@@ -134,10 +113,7 @@ fn check_values(config: &Configuration) -> Result<()> {
     for (name, value) in environment {
         let is_free = RESERVED_VARIABLES.split(' ').all(|reserved| reserved != name);
         ensure!(is_free, "The environment variable {name} is reserved.");
-        ensure!(
-            !value.contains('\0'),
-            "The environment variable {name} contains a zero byte."
-        );
+        ensure!(!value.contains('\0'), "The environment variable {name} contains a zero byte.");
     }
     ensure!(
         json!(environment).to_string().len() <= ENVIRONMENT_BYTES_MAX,
@@ -152,10 +128,7 @@ pub(super) async fn check_role(
     name: &FunctionName,
     config: &Configuration,
 ) -> Result<()> {
-    let role = Role {
-        function_arn: &name.arn(),
-        role_arn: &config.role,
-    };
+    let role = Role { function_arn: &name.arn(), role_arn: &config.role };
     let is_usable = role.session(context.backend).is_ok_and(|session| {
         session.account() == Some(&name.key.account)
             || context.backend.access.mode() != Mode::Enforce

@@ -17,27 +17,14 @@ const TAGS_MAX: u32 = 50;
 
 pub(crate) async fn tag_resource(context: &Context<'_>, input: TagResourceInput) -> Result {
     let key = Some(find(context, &input.resource).await?.0);
-    let command = TagResource {
-        key,
-        tags: check(input.tags)?,
-        tags_max: TAGS_MAX,
-    };
-    outcome(
-        context.catalog_answer(CatalogOp::TagResource(command)).await?,
-        &input.resource,
-    )
+    let command = TagResource { key, tags: check(input.tags)?, tags_max: TAGS_MAX };
+    outcome(context.catalog_answer(CatalogOp::TagResource(command)).await?, &input.resource)
 }
 
 pub(crate) async fn untag_resource(context: &Context<'_>, input: UntagResourceInput) -> Result {
     let key = Some(find(context, &input.resource).await?.0);
-    let command = UntagResource {
-        key,
-        tag_keys: input.tag_keys,
-    };
-    outcome(
-        context.catalog_answer(CatalogOp::UntagResource(command)).await?,
-        &input.resource,
-    )
+    let command = UntagResource { key, tag_keys: input.tag_keys };
+    outcome(context.catalog_answer(CatalogOp::UntagResource(command)).await?, &input.resource)
 }
 
 pub(crate) async fn list_tags(
@@ -51,9 +38,7 @@ pub(crate) async fn list_tags(
 pub(crate) fn check(given: Tags) -> Result<Tags> {
     const RULES: Pass = &[
         (Rule::CountMax(TAGS_MAX as usize), |_| too_many()),
-        (Rule::NoReservedPrefixInAnyCase, |_| {
-            invalid("A tag key cannot start with aws:.")
-        }),
+        (Rule::NoReservedPrefixInAnyCase, |_| invalid("A tag key cannot start with aws:.")),
     ];
     tags::check(&[RULES], given, "")
 }
@@ -73,10 +58,7 @@ async fn find(context: &Context<'_>, given: &str) -> Result<(ResourceKey, Tags)>
         name: name.to_owned(),
     };
     context.catch_up().await?;
-    let tags = context
-        .backend
-        .catalog
-        .read(|c| Some(c.resource(&key)?.tags.clone()));
+    let tags = context.backend.catalog.read(|c| Some(c.resource(&key)?.tags.clone()));
     Ok((key, tags.ok_or_else(|| missing(given))?))
 }
 

@@ -33,11 +33,7 @@ pub(crate) fn resolve(backend: &Backend, name: &FunctionName) -> Option<Resolved
         qualifier = second;
     }
     let version = function.version(qualifier)?.clone();
-    Some(Resolved {
-        name: name.clone(),
-        function,
-        version,
-    })
+    Some(Resolved { name: name.clone(), function, version })
 }
 
 /// Like [`resolve`], but catches up with the catalog before it reports a function as missing.
@@ -56,15 +52,10 @@ pub(crate) fn target(backend: &Backend, name: &FunctionName) -> Option<Arc<Targe
     let compile = |policy: &str| Arc::new(Target::new(name.arn(), policy, &function.record.tags));
     let policy = function.policies.get(name.qualifier_or_latest());
     // The function's own statements name the unqualified ARN.
-    Some(
-        match policy.filter(|_| name.qualifier.as_deref() != Some(LATEST)) {
-            Some(policy) => policy
-                .compiled
-                .get_or_init(|| compile(&policy.document()))
-                .clone(),
-            None => compile(""),
-        },
-    )
+    Some(match policy.filter(|_| name.qualifier.as_deref() != Some(LATEST)) {
+        Some(policy) => policy.compiled.get_or_init(|| compile(&policy.document())).clone(),
+        None => compile(""),
+    })
 }
 
 impl FunctionName {
@@ -85,9 +76,7 @@ impl Resolved {
     /// The settings of the invoked qualifier, or else those of its version.
     pub(crate) fn event_config(&self) -> EventConfig {
         let qualifiers = [self.name.qualifier_or_latest(), &self.version.name];
-        let found = qualifiers
-            .iter()
-            .find_map(|name| self.function.event_configs.get(*name));
+        let found = qualifiers.iter().find_map(|name| self.function.event_configs.get(*name));
         found.cloned().unwrap_or_default()
     }
 }

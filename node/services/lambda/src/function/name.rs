@@ -70,10 +70,7 @@ impl FunctionName {
 
     /// The same function with another qualifier.
     pub(crate) fn at(&self, qualifier: &str) -> FunctionName {
-        FunctionName {
-            key: self.key.clone(),
-            qualifier: Some(qualifier.to_owned()),
-        }
+        FunctionName { key: self.key.clone(), qualifier: Some(qualifier.to_owned()) }
     }
 
     /// The ARN, qualified if the name is.

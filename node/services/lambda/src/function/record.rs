@@ -140,25 +140,16 @@ impl Function {
     /// The version with this name, or the main version of this alias. `01` names no version, or it
     /// would avoid the policies for `1`.
     pub(crate) fn version(&self, qualifier: &str) -> Option<&Arc<Version>> {
-        match self
-            .aliases
-            .get(qualifier)
-            .map_or(qualifier, |alias| &alias.version)
-        {
+        match self.aliases.get(qualifier).map_or(qualifier, |alias| &alias.version) {
             LATEST => Some(&self.latest),
-            name => self
-                .published
-                .get(&name.parse().ok()?)
-                .filter(|found| found.name == name),
+            name => self.published.get(&name.parse().ok()?).filter(|found| found.name == name),
         }
     }
 }
 
 impl Configuration {
     pub(crate) fn log_group_of(&self, function: &str) -> String {
-        self.log_group
-            .clone()
-            .unwrap_or_else(|| format!("/aws/lambda/{function}"))
+        self.log_group.clone().unwrap_or_else(|| format!("/aws/lambda/{function}"))
     }
 }
 

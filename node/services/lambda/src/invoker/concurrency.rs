@@ -55,11 +55,7 @@ impl Concurrency {
             usage.calls += 1;
             usage.bytes += bytes;
         }
-        Ok(Slot {
-            of: self,
-            scopes,
-            bytes,
-        })
+        Ok(Slot { of: self, scopes, bytes })
     }
 
     /// Checks that there is room for an invocation of `bytes`.
@@ -74,24 +70,15 @@ impl Concurrency {
 
     /// Tells when one of a function's invocations starts or ends. `None` if it has none.
     pub(super) fn watch(&self, function: &ResourceKey) -> Option<watch::Receiver<()>> {
-        Some(
-            self.0
-                .lock()
-                .get(&Scope::Function(function.clone()))?
-                .changed
-                .subscribe(),
-        )
+        Some(self.0.lock().get(&Scope::Function(function.clone()))?.changed.subscribe())
     }
 
     /// Announces that one of a function's invocations has started. Returns how many it has.
     pub(super) fn started(&self, function: &ResourceKey) -> usize {
-        self.0
-            .lock()
-            .get(&Scope::Function(function.clone()))
-            .map_or(0, |usage| {
-                usage.changed.send_replace(());
-                usage.calls
-            })
+        self.0.lock().get(&Scope::Function(function.clone())).map_or(0, |usage| {
+            usage.changed.send_replace(());
+            usage.calls
+        })
     }
 
     pub(super) fn is_idle(&self) -> bool {
@@ -115,11 +102,8 @@ fn with_room(
     reserved: Option<u32>,
     bytes: usize,
 ) -> Result<[Scope; 3], Outcome> {
-    let account = Scope::Account(
-        function.account.clone(),
-        function.region.clone(),
-        reserved.is_some(),
-    );
+    let account =
+        Scope::Account(function.account.clone(), function.region.clone(), reserved.is_some());
     let scopes = [Scope::Function(function.clone()), account, Scope::All];
     let limits = [
         (
@@ -166,14 +150,8 @@ mod tests {
         let concurrency = Concurrency::default();
         let fill = |account: &str, name: &str, reserved, bytes| {
             let (account, name) = (account.to_owned(), name.to_owned());
-            let key = ResourceKey {
-                account,
-                name,
-                ..ResourceKey::default()
-            };
-            Vec::from_iter(std::iter::from_fn(|| {
-                concurrency.admit(&key, reserved, bytes).ok()
-            }))
+            let key = ResourceKey { account, name, ..ResourceKey::default() };
+            Vec::from_iter(std::iter::from_fn(|| concurrency.admit(&key, reserved, bytes).ok()))
         };
         let slots = [
             fill("1", "busy", None, 0),

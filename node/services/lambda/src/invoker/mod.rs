@@ -89,10 +89,9 @@ impl Invoker {
         let key = call.function.key.clone();
         let outcome = match self.bare_url(&call.function) {
             Some(url) => self.0.urls.invoke(url, call, "$LATEST", TIMEOUT_MAX).await,
-            None => self
-                .forward(call)
-                .await
-                .unwrap_or_else(|error| Outcome::Lost(error.to_string())),
+            None => {
+                self.forward(call).await.unwrap_or_else(|error| Outcome::Lost(error.to_string()))
+            }
         };
         self.count(&key, outcome)
     }
@@ -107,8 +106,7 @@ impl Invoker {
             };
             invoker.invoke(call).await
         });
-        task.await
-            .unwrap_or_else(|error| Outcome::Lost(error.to_string()))
+        task.await.unwrap_or_else(|error| Outcome::Lost(error.to_string()))
     }
 
     /// Like `invoke`, for a coordinator's own functions. A deposed one must not forward them.
@@ -128,25 +126,16 @@ impl Invoker {
 
     fn bare_url(&self, function: &FunctionName) -> Option<String> {
         let url = self.0.urls.find(function)?;
-        self.0
-            .backend
-            .catalog
-            .read(|c| c.resource(&function.key).is_none())
-            .then_some(url)
+        self.0.backend.catalog.read(|c| c.resource(&function.key).is_none()).then_some(url)
     }
 
     async fn forward(&self, mut call: Call) -> Result<Outcome, ServiceCallError> {
         if function::resolve(&self.0.backend, &call.function).is_none() {
             return Ok(Outcome::Missing);
         }
-        let (to, payload) = (
-            partitions::of_function(&call.function.key),
-            take(&mut call.payload),
-        );
+        let (to, payload) = (partitions::of_function(&call.function.key), take(&mut call.payload));
         for _ in 0..TERMS_MAX {
-            let answer = self
-                .send(to, Request::Invoke(call.clone()), payload.clone())
-                .await?;
+            let answer = self.send(to, Request::Invoke(call.clone()), payload.clone()).await?;
             let outcome: Option<Outcome> =
                 serde_json::from_slice(&answer.head).map_err(|_| ServiceCallError::Lost)?;
             // A coordinator whose term ends gives back the calls that no runner has.
@@ -161,18 +150,13 @@ impl Invoker {
 
     /// Forwards a runner's poll, and returns the encoded answer.
     pub(crate) async fn poll(&self, poll: Poll) -> Result<Bytes, ServiceCallError> {
-        Ok(self
-            .send(poll.coordinator, Request::Poll(poll), Bytes::new())
-            .await?
-            .head)
+        Ok(self.send(poll.coordinator, Request::Poll(poll), Bytes::new()).await?.head)
     }
 
     /// Forwards a runner's report.
     pub(crate) async fn report(&self, mut report: Report) -> Result<(), ServiceCallError> {
         let payload = take(&mut report.payload);
-        self.send(report.coordinator, Request::Report(report), payload)
-            .await
-            .map(drop)
+        self.send(report.coordinator, Request::Report(report), payload).await.map(drop)
     }
 
     async fn send(
@@ -192,10 +176,7 @@ impl Invoker {
             service: api_lambda::SERVICE.signing_name.to_owned(),
             message: Some(ServiceMessage { head, payload }),
         };
-        backend
-            .router
-            .call_service(all.partition(coordinator.into()), call, timeout)
-            .await
+        backend.router.call_service(all.partition(coordinator.into()), call, timeout).await
     }
 
     /// Answers a call to the coordinator of `group`, if that is this node.
@@ -207,11 +188,7 @@ impl Invoker {
         let ServiceMessage { head, payload } = message;
         let (version, request): (u64, Request) = serde_json::from_slice(&head).ok()?;
         let until = Instant::now() + CATALOG_WAIT;
-        self.0
-            .backend
-            .catalog
-            .comes_true(until, |c| c.version() >= version)
-            .await;
+        self.0.backend.catalog.comes_true(until, |c| c.version() >= version).await;
         let term = self.0.terms.lock().get(&group)?.upgrade()?;
         let mut answer = ServiceMessage::default();
         match request {
@@ -250,23 +227,17 @@ impl Invoker {
 
     fn count(&self, function: &ResourceKey, outcome: Outcome) -> Outcome {
         *self.0.outcomes.lock().entry(outcome.label()).or_default() += 1;
-        self.0
-            .backend
-            .meters
-            .record(Some(function), |events| match &outcome {
-                Outcome::Succeeded(Ran { duration_us, .. })
-                | Outcome::Failed(Ran { duration_us, .. }) => {
-                    events.add(meters::INVOCATIONS, 1);
-                    events.add(meters::ERRORS, matches!(outcome, Outcome::Failed(_)).into());
-                    events.add(meters::THROTTLES, 0);
-                    events.add(meters::DURATION, duration_us.div_ceil(1_000));
-                }
-                Outcome::Throttled(_) => events.add(meters::THROTTLES, 1),
-                Outcome::Missing
-                | Outcome::NotRun(_)
-                | Outcome::Lost(_)
-                | Outcome::RunnerFault(_) => {}
-            });
+        self.0.backend.meters.record(Some(function), |events| match &outcome {
+            Outcome::Succeeded(Ran { duration_us, .. })
+            | Outcome::Failed(Ran { duration_us, .. }) => {
+                events.add(meters::INVOCATIONS, 1);
+                events.add(meters::ERRORS, matches!(outcome, Outcome::Failed(_)).into());
+                events.add(meters::THROTTLES, 0);
+                events.add(meters::DURATION, duration_us.div_ceil(1_000));
+            }
+            Outcome::Throttled(_) => events.add(meters::THROTTLES, 1),
+            Outcome::Missing | Outcome::NotRun(_) | Outcome::Lost(_) | Outcome::RunnerFault(_) => {}
+        });
         outcome
     }
 
@@ -294,9 +265,7 @@ impl Invoker {
 
 /// The JSON of a message for a node or a runner.
 pub(crate) fn encode(message: &impl Serialize) -> Bytes {
-    serde_json::to_vec(message)
-        .expect("a message has only plain values")
-        .into()
+    serde_json::to_vec(message).expect("a message has only plain values").into()
 }
 
 /// Encodes or parses a message of `bytes`, on another thread if it is large. `None` at shutdown.

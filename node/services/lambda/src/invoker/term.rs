@@ -138,15 +138,13 @@ impl Term {
     }
 
     fn check_role(&self, found: &Resolved) -> Result<(), Outcome> {
-        let Backend {
-            access, catalog, ..
-        } = &self.backend;
+        let Backend { access, catalog, .. } = &self.backend;
         let (arn, role) = (found.name.unqualified_arn(), &found.version.config.role);
         match node_iam::service_session(access, catalog, PRINCIPAL, &arn, role) {
             Some(_) => Ok(()),
-            None => Err(Outcome::NotRun(format!(
-                "{role} is missing or does not trust {PRINCIPAL}"
-            ))),
+            None => {
+                Err(Outcome::NotRun(format!("{role} is missing or does not trust {PRINCIPAL}")))
+            }
         }
     }
 
@@ -166,9 +164,7 @@ impl Term {
     async fn run(&self, call: Call, number: &OnceLock<u64>) -> Result<Outcome, Outcome> {
         let found = function::resolve(&self.backend, &call.function).ok_or(Outcome::Missing)?;
         let (key, version, bytes) = (&found.name.key, &found.version, call.payload.len());
-        let _slot = self
-            .concurrency
-            .admit(key, found.function.reserved_concurrency, bytes)?;
+        let _slot = self.concurrency.admit(key, found.function.reserved_concurrency, bytes)?;
         self.check_role(&found)?;
         // Placement leaves the leadership of a coordinator alone while it is in use.
         self.group.note_use();
@@ -232,13 +228,9 @@ impl Term {
         let answer = self.jobs.lock().poll(poll, Instant::now());
         let batch = self.ended.run_until_cancelled(timeout(POLL_WAIT, answer)).await?;
         let (cancel, jobs) = batch.ok().and_then(Result::ok).unwrap_or_default();
-        let invocations = jobs
-            .into_iter()
-            .filter_map(|(id, job)| self.invocation(id, &job.0, &job.1));
-        self.holds().then(|| Work {
-            cancel,
-            invocations: invocations.collect(),
-        })
+        let invocations =
+            jobs.into_iter().filter_map(|(id, job)| self.invocation(id, &job.0, &job.1));
+        self.holds().then(|| Work { cancel, invocations: invocations.collect() })
     }
 
     fn invocation(&self, id: String, call: &Call, found: &Resolved) -> Option<Invocation> {
@@ -280,10 +272,7 @@ fn environment(backend: &Backend, found: &Resolved) -> Option<Environment> {
         account: &key.account,
         role_arn: &config.role,
         name: &key.name,
-        keys: vec![(
-            "lambda:SourceFunctionArn".to_owned(),
-            found.name.unqualified_arn(),
-        )],
+        keys: vec![("lambda:SourceFunctionArn".to_owned(), found.name.unqualified_arn())],
         lifetime: SESSION + START_MAX,
     };
     let (issued, role_id) = session.issue(backend)?;

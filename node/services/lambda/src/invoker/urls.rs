@@ -68,17 +68,12 @@ impl Urls {
             },
             None => None,
         };
-        let limits = AnswerLimits {
-            timeout: limit + GRACE,
-            bytes_max: PAYLOAD_BYTES_MAX,
-        };
+        let limits = AnswerLimits { timeout: limit + GRACE, bytes_max: PAYLOAD_BYTES_MAX };
         let (client, began) = (self.client.clone(), Instant::now());
         // A URL cannot be told to stop. So the call outlives its caller, and keeps its permit.
         let answer = tokio::spawn(async move {
             let _permit = permit;
-            client
-                .post_within(&url, headers(&call), call.payload, limits)
-                .await
+            client.post_within(&url, headers(&call), call.payload, limits).await
         });
         let mut outcome = match answer.await.unwrap_or_else(|error| Err(error.to_string())) {
             Ok(answer) => read(answer),
@@ -112,35 +107,21 @@ fn headers(call: &Call) -> HeaderMap {
     headers
 }
 
-fn read(
-    Answer {
-        status,
-        headers,
-        body,
-    }: Answer,
-) -> Outcome {
+fn read(Answer { status, headers, body }: Answer) -> Outcome {
     if status == StatusCode::TOO_MANY_REQUESTS {
         return Outcome::Throttled(LIMIT_EXCEEDED.to_owned());
     }
     if !status.is_success() {
         let start = excerpt(&String::from_utf8_lossy(&body));
-        return failure(
-            "Runtime.InvalidResponse",
-            &format!("The URL answered {status}: {start}"),
-        );
+        return failure("Runtime.InvalidResponse", &format!("The URL answered {status}: {start}"));
     }
     // An empty result would tell a mapping that no item of its batch has failed.
     let has_no_body = status == StatusCode::NO_CONTENT
         || headers.get(CONTENT_LENGTH).is_some_and(|length| length == "0");
     if body.is_empty() && !has_no_body {
-        return failure(
-            "Runtime.InvalidResponse",
-            "The URL's answer is incomplete or too large",
-        );
+        return failure("Runtime.InvalidResponse", "The URL's answer is incomplete or too large");
     }
-    let tail = headers
-        .get("x-amz-log-result")
-        .and_then(|tail| STANDARD.decode(tail).ok());
+    let tail = headers.get("x-amz-log-result").and_then(|tail| STANDARD.decode(tail).ok());
     let ran = Ran {
         log_tail: String::from_utf8_lossy(&tail.unwrap_or_default()).into_owned(),
         payload: body,
@@ -155,9 +136,7 @@ fn read(
 
 fn failure(kind: &str, message: &str) -> Outcome {
     Outcome::Failed(Ran {
-        payload: json!({"errorType": kind, "errorMessage": message})
-            .to_string()
-            .into(),
+        payload: json!({"errorType": kind, "errorMessage": message}).to_string().into(),
         ..Ran::default()
     })
 }

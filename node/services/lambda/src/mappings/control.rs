@@ -56,11 +56,7 @@ pub(crate) async fn create_event_source_mapping(
     };
     // The catalog answers a retry with the mapping of the first attempt.
     let stored = store(context, &mapping, CatalogOp::CreateResource(command)).await?;
-    Ok(settings::describe(
-        stored.ok_or_else(error::service_unavailable)?,
-        "Creating",
-        None,
-    ))
+    Ok(settings::describe(stored.ok_or_else(error::service_unavailable)?, "Creating", None))
 }
 
 pub(crate) async fn update_event_source_mapping(
@@ -76,11 +72,8 @@ pub(crate) async fn update_event_source_mapping(
         };
         mapping.modified_ms = now_ms(context)?;
         change(context, &mut mapping, &input).await?;
-        let command = SetAttributes {
-            key: Some(mapping.key()),
-            changes: mapping.attributes(),
-            version,
-        };
+        let command =
+            SetAttributes { key: Some(mapping.key()), changes: mapping.attributes(), version };
         if let Some(stored) = store(context, &mapping, CatalogOp::SetAttributes(command)).await? {
             return Ok(describe(context, stored, Some(state)).await);
         }
@@ -135,29 +128,19 @@ pub(crate) async fn list_event_source_mappings(
     let function = input.function_name.map(parse).transpose()?.map(|name| name.arn());
     let is_wanted = |mapping: &Mapping| {
         function.iter().all(|arn| *arn == mapping.function_arn)
-            && input
-                .event_source_arn
-                .iter()
-                .all(|arn| *arn == mapping.source_arn)
+            && input.event_source_arn.iter().all(|arn| *arn == mapping.source_arn)
     };
     context.catch_up().await?;
     // The quota bounds this scan.
     let (mappings, has_more) = context.backend.catalog.read(|catalog| {
-        let all = catalog
-            .resources(&first, after.as_deref())
-            .filter_map(Mapping::of);
+        let all = catalog.resources(&first, after.as_deref()).filter_map(Mapping::of);
         page::take(
             all.filter(is_wanted),
             input.max_items.unwrap_or(PAGE_MAX).min(PAGE_MAX) as usize,
         )
     });
-    let next_marker = mappings
-        .last()
-        .filter(|_| has_more)
-        .map(|last| list.token(&last.uuid));
-    let descriptions = mappings
-        .into_iter()
-        .map(|mapping| describe(context, mapping, None));
+    let next_marker = mappings.last().filter(|_| has_more).map(|last| list.token(&last.uuid));
+    let descriptions = mappings.into_iter().map(|mapping| describe(context, mapping, None));
     Ok(ListEventSourceMappingsOutput {
         next_marker,
         event_source_mappings: Some(futures::future::join_all(descriptions).await),
@@ -183,13 +166,8 @@ async fn change(
     );
     mapping.function_arn = name.arn();
     let function = function::resolve(context.backend, &name);
-    let version = function
-        .ok_or_else(|| invalid("Function does not exist"))?
-        .version;
-    let role = Role {
-        function_arn: &mapping.function_arn,
-        role_arn: &version.config.role,
-    };
+    let version = function.ok_or_else(|| invalid("Function does not exist"))?.version;
+    let role = Role { function_arn: &mapping.function_arn, role_arn: &version.config.role };
     let Source::Stream(own) = &mapping.source else {
         return check_queue(context, &mapping.source_arn, role, version.config.timeout_seconds);
     };
@@ -206,33 +184,20 @@ fn check_queue(
     role: Role<'_>,
     timeout_seconds: u32,
 ) -> Result<(), ApiError> {
-    let (backend, arn) = (
-        context.backend,
-        Arn::parse(arn).ok_or_else(error::internal_failure)?,
-    );
+    let (backend, arn) = (context.backend, Arn::parse(arn).ok_or_else(error::internal_failure)?);
     // Permissions come first, so that a caller learns nothing about the queues of others.
-    let session = role
-        .session(backend)
-        .map_err(|error| invalid(error.to_string()))?;
+    let session = role.session(backend).map_err(|error| invalid(error.to_string()))?;
     let target = context.target(arn).unwrap_or_else(|| Target::named(arn).into());
     for operation in ["ReceiveMessage", "DeleteMessage", "GetQueueAttributes"] {
         let action = format!("sqs:{operation}");
         ensure!(
-            backend
-                .access
-                .check(&session, &action, &target, &Keys::default())
-                .is_ok(),
+            backend.access.check(&session, &action, &target, &Keys::default()).is_ok(),
             "The function execution role does not have permissions to call {operation} on SQS"
         );
     }
     let key = record::key(arn.account, arn.region, arn.resource).with_type(ResourceType::Queue);
     let visibility = backend.catalog.read(|catalog| {
-        catalog
-            .resource(&key)?
-            .attributes
-            .get("VisibilityTimeout")?
-            .parse::<u32>()
-            .ok()
+        catalog.resource(&key)?.attributes.get("VisibilityTimeout")?.parse::<u32>().ok()
     });
     let Some(visibility) = visibility else {
         return Err(invalid(
@@ -291,13 +256,7 @@ async fn find(context: &Context<'_>, uuid: &str) -> Result<(Mapping, u64), ApiEr
 }
 
 fn now_ms(context: &Context<'_>) -> Result<u64, ApiError> {
-    Ok(context
-        .backend
-        .env
-        .clock
-        .stamp()
-        .ok_or_else(error::service_unavailable)?
-        .0)
+    Ok(context.backend.env.clock.stamp().ok_or_else(error::service_unavailable)?.0)
 }
 
 fn missing() -> ApiError {

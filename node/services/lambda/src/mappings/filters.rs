@@ -34,10 +34,7 @@ struct Pattern {
 
 impl Filters {
     pub(super) fn parse(texts: &[String]) -> Result<Filters, ApiError> {
-        ensure!(
-            texts.len() <= PATTERNS_MAX,
-            "A mapping can have at most {PATTERNS_MAX} filters."
-        );
+        ensure!(texts.len() <= PATTERNS_MAX, "A mapping can have at most {PATTERNS_MAX} filters.");
         let (mut policies, mut patterns) = (Vec::new(), Vec::new());
         for text in texts {
             let pattern = Pattern::parse(text, &mut policies);
@@ -69,16 +66,10 @@ impl Filters {
             document += &format!(",\"{name}\":{value}");
         }
         document.push('}');
-        let matching = matcher.matching(&Published {
-            attributes: &[],
-            body: document.as_bytes(),
-        });
+        let matching = matcher.matching(&Published { attributes: &[], body: document.as_bytes() });
         self.patterns.iter().any(|pattern| {
             (is_json || !pattern.needs_json)
-                && pattern
-                    .policies
-                    .clone()
-                    .all(|id| matching.binary_search(&id).is_ok())
+                && pattern.policies.clone().all(|id| matching.binary_search(&id).is_ok())
         })
     }
 }
@@ -98,10 +89,7 @@ impl Pattern {
         for part in parts {
             policies.push(FilterPolicy::parse(&part.to_string(), Scope::MessageBody).ok()?);
         }
-        Some(Pattern {
-            policies: first..policies.len(),
-            needs_json,
-        })
+        Some(Pattern { policies: first..policies.len(), needs_json })
     }
 }
 
@@ -113,11 +101,7 @@ mod tests {
     fn patterns_match_payloads_and_metadata() {
         let wide = r#"{"body":{"a":[1],"b":[1],"c":[1],"d":[1],"e":[1],"f":[1]}}"#;
         for (pattern, payload, expected) in [
-            (
-                r#"{"body":{"a":{"b":[{"numeric":[">",1]}]}}}"#,
-                r#" {"a":{"b":2}}"#,
-                true,
-            ),
+            (r#"{"body":{"a":{"b":[{"numeric":[">",1]}]}}}"#, r#" {"a":{"b":2}}"#, true),
             (r#"{"body":{"$or":[{"a":[1]},{"b":[1]}]}}"#, r#"{"b":1}"#, true),
             (r#"{"body":{"a":[{"exists":false}]}}"#, r#"{"b":1}"#, true),
             (r#"{"body":{"a":[{"exists":false}]}}"#, "text", false),

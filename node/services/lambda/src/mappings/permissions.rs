@@ -28,14 +28,9 @@ node_core::permissions! { Lambda, |context, input|
 
 /// The tags of a mapping, if the ARN names one.
 pub(crate) fn target(backend: &Backend, arn: Arn<'_>) -> Option<Target> {
-    let key = record::key(
-        arn.account,
-        arn.region,
-        arn.resource.strip_prefix("event-source-mapping:")?,
-    );
-    let tags = backend
-        .catalog
-        .read(|catalog| Some(catalog.resource(&key)?.tags.clone()))?;
+    let key =
+        record::key(arn.account, arn.region, arn.resource.strip_prefix("event-source-mapping:")?);
+    let tags = backend.catalog.read(|catalog| Some(catalog.resource(&key)?.tags.clone()))?;
     Some(Target::new(record::arn(&key), "", &tags))
 }
 
@@ -59,10 +54,7 @@ fn check(
     new_function: Option<&str>,
 ) -> Result<(), ApiError> {
     let key = record::key_of(request, uuid);
-    let stored = request
-        .backend
-        .catalog
-        .read(|catalog| catalog.resource(&key).cloned());
+    let stored = request.backend.catalog.read(|catalog| catalog.resource(&key).cloned());
     let stored = stored.unwrap_or_default();
     let target = Target::new(record::arn(&key), "", &stored.tags);
     let keys = |arn: String| Keys::default().with(FUNCTION_ARN, arn);

@@ -23,10 +23,7 @@ pub(super) fn defaults(
 ) -> Result<Mapping, ApiError> {
     reject(&[
         ("Queues", has_items(&input.queues)),
-        (
-            "SelfManagedEventSource",
-            input.self_managed_event_source.is_some(),
-        ),
+        ("SelfManagedEventSource", input.self_managed_event_source.is_some()),
         ("Topics", has_items(&input.topics)),
     ])?;
     let arn = input.event_source_arn.as_deref().and_then(Arn::parse);
@@ -35,10 +32,7 @@ pub(super) fn defaults(
         "sqs" => {
             reject(&[
                 ("StartingPosition", input.starting_position.is_some()),
-                (
-                    "StartingPositionTimestamp",
-                    input.starting_position_timestamp.is_some(),
-                ),
+                ("StartingPositionTimestamp", input.starting_position_timestamp.is_some()),
             ])?;
             (10, Source::Queue(QueueSettings::default()))
         }
@@ -51,17 +45,12 @@ pub(super) fn defaults(
             (100, Source::Stream(settings))
         }
         _ => {
-            return Err(invalid(
-                "Unrecognized event source. It must be in SQS or Kinesis.",
-            ));
+            return Err(invalid("Unrecognized event source. It must be in SQS or Kinesis."));
         }
     };
     let region = caller.region.as_str();
     let canonical = Arn::new(arn.service, region, arn.account, arn.resource);
-    ensure!(
-        canonical.is_named_by(arn),
-        "Event source region must match Lambda region {region}."
-    );
+    ensure!(canonical.is_named_by(arn), "Event source region must match Lambda region {region}.");
     Ok(Mapping {
         uuid,
         account: caller.account.to_string(),
@@ -137,35 +126,20 @@ pub(super) fn apply(
             "AmazonManagedKafkaEventSourceConfig",
             input.amazon_managed_kafka_event_source_config.is_some(),
         ),
-        (
-            "DocumentDBEventSourceConfig",
-            input.document_db_event_source_config.is_some(),
-        ),
+        ("DocumentDBEventSourceConfig", input.document_db_event_source_config.is_some()),
         ("KMSKeyArn", input.kms_key_arn.iter().any(|arn| !arn.is_empty())),
         ("LoggingConfig", input.logging_config.is_some()),
-        (
-            "MetricsConfig",
-            input.metrics_config.iter().any(|it| has_items(&it.metrics)),
-        ),
-        (
-            "ProvisionedPollerConfig",
-            input.provisioned_poller_config.is_some(),
-        ),
+        ("MetricsConfig", input.metrics_config.iter().any(|it| has_items(&it.metrics))),
+        ("ProvisionedPollerConfig", input.provisioned_poller_config.is_some()),
         (
             "SelfManagedKafkaEventSourceConfig",
             input.self_managed_kafka_event_source_config.is_some(),
         ),
-        (
-            "SourceAccessConfigurations",
-            has_items(&input.source_access_configurations),
-        ),
+        ("SourceAccessConfigurations", has_items(&input.source_access_configurations)),
     ])?;
     set(&mut mapping.enabled, input.enabled);
     set(&mut mapping.batch_size, input.batch_size);
-    set(
-        &mut mapping.batching_window_seconds,
-        input.maximum_batching_window_in_seconds,
-    );
+    set(&mut mapping.batching_window_seconds, input.maximum_batching_window_in_seconds);
     if let Some(types) = &input.function_response_types {
         mapping.reports_item_failures = !types.is_empty();
     }
@@ -197,21 +171,12 @@ fn apply_to_queue(
         queue.maximum_concurrency = scaling.maximum_concurrency;
     }
     reject(&[
-        (
-            "BisectBatchOnFunctionError",
-            input.bisect_batch_on_function_error.is_some(),
-        ),
+        ("BisectBatchOnFunctionError", input.bisect_batch_on_function_error.is_some()),
         ("DestinationConfig", input.destination_config.is_some()),
-        (
-            "MaximumRecordAgeInSeconds",
-            input.maximum_record_age_in_seconds.is_some(),
-        ),
+        ("MaximumRecordAgeInSeconds", input.maximum_record_age_in_seconds.is_some()),
         ("MaximumRetryAttempts", input.maximum_retry_attempts.is_some()),
         ("ParallelizationFactor", input.parallelization_factor.is_some()),
-        (
-            "TumblingWindowInSeconds",
-            input.tumbling_window_in_seconds.is_some(),
-        ),
+        ("TumblingWindowInSeconds", input.tumbling_window_in_seconds.is_some()),
     ])
 }
 
@@ -222,16 +187,10 @@ fn apply_to_stream(
     // -1 removes a limit.
     let limit = |given: Option<i32>| given.map(|number| u32::try_from(number).ok());
     set(&mut stream.retries_max, limit(input.maximum_retry_attempts));
-    set(
-        &mut stream.record_age_seconds_max,
-        limit(input.maximum_record_age_in_seconds),
-    );
+    set(&mut stream.record_age_seconds_max, limit(input.maximum_record_age_in_seconds));
     set(&mut stream.bisects, input.bisect_batch_on_function_error);
     set(&mut stream.parallelization_factor, input.parallelization_factor);
-    set(
-        &mut stream.tumbling_window_seconds,
-        input.tumbling_window_in_seconds,
-    );
+    set(&mut stream.tumbling_window_seconds, input.tumbling_window_in_seconds);
     if let Some(config) = &input.destination_config {
         reject(&[("DestinationConfig", config.on_success.is_some())])?;
         let arn = config.on_failure.clone().and_then(|it| it.destination);
@@ -245,10 +204,7 @@ fn apply_to_stream(
         stream.tumbling_window_seconds == 0 || stream.parallelization_factor == 1,
         "Tumbling windows need a ParallelizationFactor of 1."
     );
-    let scales = input
-        .scaling_config
-        .iter()
-        .any(|it| it.maximum_concurrency.is_some());
+    let scales = input.scaling_config.iter().any(|it| it.maximum_concurrency.is_some());
     reject(&[("ScalingConfig", scales)])
 }
 
@@ -258,15 +214,10 @@ pub(super) fn describe(
     state: &str,
     result: Option<String>,
 ) -> EventSourceMappingConfiguration {
-    let filters = mapping.patterns.iter().map(|text| Filter {
-        pattern: Some(text.clone()),
-    });
-    let criteria = FilterCriteria {
-        filters: Some(filters.collect()),
-    };
-    let reports = mapping
-        .reports_item_failures
-        .then_some(FunctionResponseType::ReportBatchItemFailures);
+    let filters = mapping.patterns.iter().map(|text| Filter { pattern: Some(text.clone()) });
+    let criteria = FilterCriteria { filters: Some(filters.collect()) };
+    let reports =
+        mapping.reports_item_failures.then_some(FunctionResponseType::ReportBatchItemFailures);
     let common = EventSourceMappingConfiguration {
         event_source_mapping_arn: Some(mapping.arn()),
         uuid: Some(mapping.uuid),
@@ -281,13 +232,9 @@ pub(super) fn describe(
         ..Default::default()
     };
     match mapping.source {
-        Source::Queue(QueueSettings {
-            maximum_concurrency,
-        }) => EventSourceMappingConfiguration {
+        Source::Queue(QueueSettings { maximum_concurrency }) => EventSourceMappingConfiguration {
             state_transition_reason: Some("USER_INITIATED".to_owned()),
-            scaling_config: maximum_concurrency.map(|_| ScalingConfig {
-                maximum_concurrency,
-            }),
+            scaling_config: maximum_concurrency.map(|_| ScalingConfig { maximum_concurrency }),
             ..common
         },
         Source::Stream(stream) => {
@@ -305,9 +252,7 @@ pub(super) fn describe(
                 last_processing_result: result.or(Some("No records processed".to_owned())),
                 destination_config: Some(DestinationConfig {
                     on_success: None,
-                    on_failure: Some(OnFailure {
-                        destination: stream.on_failure,
-                    }),
+                    on_failure: Some(OnFailure { destination: stream.on_failure }),
                 }),
                 maximum_record_age_in_seconds: limit(stream.record_age_seconds_max),
                 bisect_batch_on_function_error: Some(stream.bisects),
@@ -322,10 +267,7 @@ pub(super) fn describe(
 /// Rejects the first member that is given.
 fn reject(members: &[(&str, bool)]) -> Result<(), ApiError> {
     for (name, is_given) in members {
-        ensure!(
-            !is_given,
-            "Unsupported {name} parameter for given event source mapping type."
-        );
+        ensure!(!is_given, "Unsupported {name} parameter for given event source mapping type.");
     }
     Ok(())
 }

@@ -33,18 +33,13 @@ pub(crate) struct Status {
 /// A mapping's status. It is empty while its partition does not answer.
 pub(crate) async fn read(backend: &Backend, uuid: &str) -> Status {
     let stored = timeout(READ_TIMEOUT, Stored::read(backend, uuid, NO_SHARD)).await;
-    stored
-        .ok()
-        .and_then(|stored| stored.ok()?.value)
-        .unwrap_or_default()
+    stored.ok().and_then(|stored| stored.ok()?.value).unwrap_or_default()
 }
 
 /// The error of a mapping's last batch, if this node has a replica of its status.
 pub fn mapping_error(backend: &Backend, uuid: &str) -> Option<String> {
     let status: Status = read_here(backend, uuid, NO_SHARD)??;
-    status
-        .last_error
-        .filter(|_| status.last_result.as_deref() != Some("OK"))
+    status.last_error.filter(|_| status.last_result.as_deref() != Some("OK"))
 }
 
 /// Collects the status of a running mapping in memory.
@@ -62,8 +57,7 @@ struct Observed {
 
 impl Reporter {
     pub(crate) fn succeeded(&self) {
-        self.0
-            .send_if_modified(|seen| !std::mem::replace(&mut seen.is_ok, true));
+        self.0.send_if_modified(|seen| !std::mem::replace(&mut seen.is_ok, true));
     }
 
     pub(crate) fn failed(&self, problem: impl Display) {

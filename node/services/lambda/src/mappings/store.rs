@@ -39,10 +39,7 @@ impl<T: Clone + PartialEq + Serialize + DeserializeOwned> Stored<T> {
     pub(super) async fn read(backend: &Backend, uuid: &str, shard: u64) -> Result<Self, ApiError> {
         let group = partitions::group_of(backend, uuid).ok_or_else(service_unavailable)?;
         let key = Bytes::from([owner(uuid), shard.to_be_bytes()].concat());
-        let read = ItemsOp::Read(ReadItems {
-            key: key.clone(),
-            ..ReadItems::default()
-        });
+        let read = ItemsOp::Read(ReadItems { key: key.clone(), ..ReadItems::default() });
         let Ok(ItemsAnswer::Found(found)) = backend.internal().items(group, read).await else {
             return Err(service_unavailable());
         };
@@ -89,12 +86,8 @@ pub(super) fn read_here<T: DeserializeOwned>(
 ) -> Option<Option<T>> {
     let group = backend.groups.get(partitions::group_of(backend, uuid)?)?;
     let key = [owner(uuid), shard.to_be_bytes()].concat().try_into().ok()?;
-    let item = group
-        .replica()
-        .read(|machine| machine.as_items()?.get(&key).cloned());
-    item.map(|item| serde_json::from_slice(&item.value))
-        .transpose()
-        .ok()
+    let item = group.replica().read(|machine| machine.as_items()?.get(&key).cloned());
+    item.map(|item| serde_json::from_slice(&item.value)).transpose().ok()
 }
 
 /// Keeps removing the items of deleted mappings and shards from a partition that this node leads.
@@ -102,9 +95,7 @@ pub(crate) async fn sweep(backend: &Backend, group: GroupId) {
     loop {
         sleep(SWEEP_INTERVAL).await;
         let items = backend.groups.get(group).and_then(|group| {
-            group
-                .replica()
-                .read(|machine| Some(machine.as_items()?.with_prefix(&[KEY_PREFIX])))
+            group.replica().read(|machine| Some(machine.as_items()?.with_prefix(&[KEY_PREFIX])))
         });
         let keys: Vec<Bytes> = items.into_iter().flatten().map(|item| item.key).collect();
         // The catalog must be newer than the keys, or a new mapping would look deleted.

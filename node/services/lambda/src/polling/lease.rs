@@ -26,20 +26,12 @@ pub(crate) struct Lease<'a> {
 impl<'a> Lease<'a> {
     /// An empty lease. Create it before the first receive.
     pub(crate) fn new(backend: &'a Backend, visibility: Duration) -> Lease<'a> {
-        Lease {
-            backend,
-            receipts: BTreeMap::new(),
-            visibility,
-            since: Instant::now(),
-        }
+        Lease { backend, receipts: BTreeMap::new(), visibility, since: Instant::now() }
     }
 
     pub(crate) fn add(&mut self, partition: &Partition, receipt: Receipt) {
         let entry = self.receipts.entry(partition.group);
-        entry
-            .or_insert_with(|| (partition.clone(), Vec::new()))
-            .1
-            .push(receipt);
+        entry.or_insert_with(|| (partition.clone(), Vec::new())).1.push(receipt);
     }
 
     /// The time of the next renewal.
@@ -82,20 +74,12 @@ impl<'a> Lease<'a> {
 
     /// Makes the messages visible after `delay`. Returns whether they were still held.
     pub(crate) async fn hide(&self, delay: Duration) -> bool {
-        self.change(delay, |entries| {
-            QueueOp::ChangeVisibility(ChangeVisibility { entries })
-        })
-        .await
+        self.change(delay, |entries| QueueOp::ChangeVisibility(ChangeVisibility { entries })).await
     }
 
     /// Like [`Lease::hide`], but the deliveries no longer count as receives.
     pub(crate) async fn undo(&self, delay: Duration) {
-        let undo = |entries| {
-            QueueOp::UndoReceive(UndoReceive {
-                entries,
-                attempt: String::new(),
-            })
-        };
+        let undo = |entries| QueueOp::UndoReceive(UndoReceive { entries, attempt: String::new() });
         self.change(delay, undo).await;
     }
 

@@ -130,11 +130,7 @@ async fn next_batch<C: Consumer>(
         if start > Instant::now() {
             sleep_until(start).await;
         }
-        if receives == 1 {
-            consumer.wait().await
-        } else {
-            Ok(())
-        }
+        if receives == 1 { consumer.wait().await } else { Ok(()) }
     };
     if unless_retired(task, waiting).await.transpose()?.is_none() {
         return Ok(None);
@@ -148,9 +144,7 @@ async fn next_batch<C: Consumer>(
 }
 
 pub(crate) fn is_retired(task: &Task) -> bool {
-    tokio::task::unconstrained(task.retired())
-        .now_or_never()
-        .is_some()
+    tokio::task::unconstrained(task.retired()).now_or_never().is_some()
 }
 
 /// Cancels `work` when the task is retired.
@@ -201,11 +195,5 @@ pub(crate) async fn ask(
         bytes: QueueCommand { invocation, op }.encode_to_vec().into(),
         receive: wait,
     };
-    backend
-        .router
-        .command(command)
-        .await
-        .ok()?
-        .into_message::<QueueReply>()?
-        .answer
+    backend.router.command(command).await.ok()?.into_message::<QueueReply>()?.answer
 }

@@ -28,9 +28,7 @@ const SKIP_VALIDATION: &str = "x-amz-skip-destination-validation";
 /// The XML of a bucket's rules.
 pub(crate) fn get_bucket_notification_configuration(bucket: &Bucket) -> Response<Body> {
     let mut response = Response::new(Body::Whole(notification::document(rules_of(bucket))));
-    response
-        .headers_mut()
-        .insert(CONTENT_TYPE, HeaderValue::from_static("application/xml"));
+    response.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static("application/xml"));
     response
 }
 
@@ -55,10 +53,7 @@ pub(crate) async fn put_bucket_notification_configuration(
     let skips = skips.is_some_and(|value| value.as_bytes().eq_ignore_ascii_case(b"true"));
     let tested: BTreeMap<&str, &Rule> = match skips {
         true => BTreeMap::new(),
-        false => rules
-            .iter()
-            .map(|rule| (rule.destination.as_str(), rule))
-            .collect(),
+        false => rules.iter().map(|rule| (rule.destination.as_str(), rule)).collect(),
     };
     let test = Record {
         time_ms: backend.catalog.time().0,
@@ -75,14 +70,8 @@ pub(crate) async fn put_bucket_notification_configuration(
         .filter(|rule| rule.kind() != Kind::Function)
         .map(|rule| event(rule, &bucket.name, "", &test))
         .collect();
-    let commit = EventsOp::Commit(Commit {
-        events,
-        ..Commit::default()
-    });
-    let sent = backend
-        .internal()
-        .events(group, request.invocation.clone(), commit)
-        .await;
+    let commit = EventsOp::Commit(Commit { events, ..Commit::default() });
+    let sent = backend.internal().events(group, request.invocation.clone(), commit).await;
     sent.map(drop).map_err(api_error)
 }
 
@@ -137,12 +126,7 @@ async fn find_or_create_group(request: &Request<'_>, bucket: &Bucket) -> Result<
     let invocation = fresh_invocation(&request.backend.env);
     let record =
         create_once_free(request, invocation, create, internal_failure, internal_failure).await?;
-    record
-        .partitions
-        .first()
-        .copied()
-        .map(GroupId)
-        .ok_or_else(internal_failure)
+    record.partitions.first().copied().map(GroupId).ok_or_else(internal_failure)
 }
 
 async fn store(request: &Request<'_>, bucket: &Bucket, rules: String) -> Result<(), ApiError> {

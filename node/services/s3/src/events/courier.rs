@@ -111,9 +111,7 @@ impl Courier {
                 Err(error) => return Err(error),
             };
             let numbers = run.iter().map(|(number, _)| *number).collect();
-            self.0
-                .send(turn.group, EventsOp::Remove(Numbers { numbers }))
-                .await?;
+            self.0.send(turn.group, EventsOp::Remove(Numbers { numbers })).await?;
             self.0.totals.count(run.len() - dropped, dropped);
             if dropped > 0 {
                 tracing::warn!(bucket, destination, dropped, why, "S3 events were dropped");

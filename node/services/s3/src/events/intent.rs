@@ -59,12 +59,7 @@ impl Written {
                 .get(CONTENT_LENGTH)
                 .and_then(|length| length.to_str().ok()?.parse().ok()),
         };
-        Written {
-            key: request.key.clone(),
-            size,
-            etag: None,
-            has_failed: false,
-        }
+        Written { key: request.key.clone(), size, etag: None, has_failed: false }
     }
 }
 
@@ -95,10 +90,8 @@ impl Events {
             return Ok(None);
         }
         let resource = resource_of(cause.bucket);
-        let group = self
-            .internal
-            .catalog
-            .read(|c| c.resource(&resource)?.partitions.first().copied());
+        let group =
+            self.internal.catalog.read(|c| c.resource(&resource)?.partitions.first().copied());
         let group = GroupId(group.ok_or_else(service_unavailable)?);
         let intents = by_key.values().cloned().collect();
         let begun = self.internal.events(
@@ -132,9 +125,7 @@ impl Events {
         kind: EventType,
         objects: &[Written],
     ) -> BTreeMap<String, Event> {
-        let Cause {
-            bucket, requester, ..
-        } = cause;
+        let Cause { bucket, requester, .. } = cause;
         let rules = rules_of(bucket);
         let trace = cause.trace.filter(|trace| trace.len() <= TRACE_BYTES_MAX);
         let events = objects.iter().filter_map(|Written { key, .. }| {
@@ -148,10 +139,7 @@ impl Events {
                 region: bucket.region.clone(),
                 principal: format!("AWS:{}", requester.identity.principal.user_id()),
                 // Consumers parse this member, so a service's write needs an address too.
-                address: requester
-                    .address()
-                    .unwrap_or(Ipv4Addr::LOCALHOST.into())
-                    .to_string(),
+                address: requester.address().unwrap_or(Ipv4Addr::LOCALHOST.into()).to_string(),
                 request_id: cause.request_id.to_owned(),
                 trace: trace.unwrap_or_default().to_owned(),
                 ..Record::default()
@@ -193,11 +181,7 @@ impl Intent<'_> {
         if commit.intents.is_empty() || !self.propose(commit.clone()).await?.is_in_doubt {
             return Ok(());
         }
-        let first = self
-            .events
-            .reserve(self.group, &commit.intents)
-            .await
-            .map_err(api_error)?;
+        let first = self.events.reserve(self.group, &commit.intents).await.map_err(api_error)?;
         let mut are_current = Vec::new();
         for some in commit.events.chunks(LOOKS_AT_ONCE) {
             are_current
@@ -218,12 +202,7 @@ impl Intent<'_> {
             (size, etag) = (size.or(Some(object.size)), etag.or(Some(object.etag)));
         }
         let (size, etag) = (size.unwrap_or_default(), etag.unwrap_or_default());
-        Ok(completed(
-            intent,
-            size,
-            &etag,
-            self.events.internal.catalog.time(),
-        ))
+        Ok(completed(intent, size, &etag, self.events.internal.catalog.time()))
     }
 
     /// Whether the object still is as the event says.

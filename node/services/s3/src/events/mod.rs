@@ -72,11 +72,7 @@ impl Events {
 
     /// The intents and events in the groups that this node leads.
     pub(crate) fn backlog(&self) -> usize {
-        let led = self
-            .groups
-            .list()
-            .into_iter()
-            .filter(|group| group.leadership().leads);
+        let led = self.groups.list().into_iter().filter(|group| group.leadership().leads);
         led.map(|group| read(&group, State::backlog)).sum()
     }
 
@@ -92,9 +88,7 @@ impl Events {
     /// Reserves a sequencer for each intent, and returns the first. Look at the objects only after
     /// this: a write that the look misses then gets a higher one.
     async fn reserve(&self, group: GroupId, intents: &[u64]) -> Result<u64, RouteError> {
-        let reserve = EventsOp::Reserve(Numbers {
-            numbers: intents.to_vec(),
-        });
+        let reserve = EventsOp::Reserve(Numbers { numbers: intents.to_vec() });
         Ok(self.internal.events(group, Bytes::new(), reserve).await?.first)
     }
 
@@ -106,9 +100,7 @@ impl Events {
 
 /// Reads a group's events. A group of another kind has none.
 fn read<T: Default>(group: &Group, read: impl Fn(&State) -> T) -> T {
-    group
-        .replica()
-        .read(|machine| machine.as_events().map(&read).unwrap_or_default())
+    group.replica().read(|machine| machine.as_events().map(&read).unwrap_or_default())
 }
 
 /// The resource whose group has the events of a bucket.
@@ -123,13 +115,8 @@ fn resource_of(bucket: &Bucket) -> ResourceKey {
 }
 
 pub(crate) fn rules_of(bucket: &Bucket) -> Vec<Rule> {
-    let stored = bucket
-        .record
-        .as_ref()
-        .and_then(|record| record.attributes.get(RULES));
-    stored
-        .and_then(|rules| serde_json::from_str(rules).ok())
-        .unwrap_or_default()
+    let stored = bucket.record.as_ref().and_then(|record| record.attributes.get(RULES));
+    stored.and_then(|rules| serde_json::from_str(rules).ok()).unwrap_or_default()
 }
 
 /// S3, acting for the bucket of a record.
@@ -154,12 +141,7 @@ fn event(rule: &Rule, bucket: &str, key: &str, record: &Record) -> Event {
 /// The event of an intent whose write has happened.
 fn completed(intent: &Event, size: u64, etag: &str, time: Millis) -> Event {
     let etag = etag.trim_matches('"');
-    let record = Record {
-        size,
-        etag: etag.to_owned(),
-        time_ms: time.0,
-        ..record_of(intent)
-    };
+    let record = Record { size, etag: etag.to_owned(), time_ms: time.0, ..record_of(intent) };
     Event {
         state: format!("{} {etag}", record.kind.map_or("", EventType::name)),
         details: to_json(&record),

@@ -62,9 +62,8 @@ impl Worker for Settler {
             let first = events.abandoned(now).take(AT_ONCE);
             first.map(|(number, intent)| (number, intent.clone())).collect()
         });
-        let all = intents
-            .iter()
-            .map(|(number, intent)| self.settle(turn.group, *number, intent, now));
+        let all =
+            intents.iter().map(|(number, intent)| self.settle(turn.group, *number, intent, now));
         match join_all(all).await.iter().all(Result::is_ok) {
             true => Some(Duration::ZERO),
             false => Some(BLOCKED_PAUSE),
@@ -87,9 +86,8 @@ impl Settler {
             Ok(object)
                 if may_have_happened(&record, object.as_ref()) && !planted(Bug::EventUnsettled) =>
             {
-                let (size, etag) = object
-                    .map(|object| (object.size, object.etag))
-                    .unwrap_or_default();
+                let (size, etag) =
+                    object.map(|object| (object.size, object.etag)).unwrap_or_default();
                 vec![completed(intent, size, &etag, Millis(record.time_ms))]
             }
             Ok(_) => Vec::new(),
@@ -103,12 +101,7 @@ impl Settler {
                 Vec::new()
             }
         };
-        let commit = Commit {
-            intents: numbers,
-            events,
-            settles: true,
-            sequencers,
-        };
+        let commit = Commit { intents: numbers, events, settles: true, sequencers };
         self.0.send(group, EventsOp::Commit(commit)).await
     }
 }
@@ -131,11 +124,7 @@ fn may_have_happened(intent: &Record, object: Option<&ObjectInfo>) -> bool {
 
 fn modified_ms(object: &ObjectInfo) -> Option<u64> {
     let date = object.headers.get(LAST_MODIFIED)?.to_str().ok()?;
-    DateTime::parse_from_rfc2822(date)
-        .ok()?
-        .timestamp_millis()
-        .try_into()
-        .ok()
+    DateTime::parse_from_rfc2822(date).ok()?.timestamp_millis().try_into().ok()
 }
 
 #[cfg(test)]
@@ -151,19 +140,12 @@ mod tests {
             headers: [(LAST_MODIFIED, date)].into_iter().collect(),
         };
         let happened = |kind, time_ms| {
-            let intent = Record {
-                kind: Some(kind),
-                time_ms,
-                ..Record::default()
-            };
+            let intent = Record { kind: Some(kind), time_ms, ..Record::default() };
             [Some(&object), None].map(|object| may_have_happened(&intent, object))
         };
         assert_eq!(happened(EventType::Put, 70_000), [true, false]);
         assert_eq!(happened(EventType::Put, 70_001), [false, false]);
-        assert_eq!(
-            happened(EventType::CompleteMultipartUpload, 70_001),
-            [true, false]
-        );
+        assert_eq!(happened(EventType::CompleteMultipartUpload, 70_001), [true, false]);
         assert_eq!(happened(EventType::Delete, 0), [false, true]);
     }
 }

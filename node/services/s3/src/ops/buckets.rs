@@ -27,17 +27,11 @@ use crate::store::{self, StoreRequest, found};
 pub(super) async fn create_bucket(cx: &Context<'_>, region: Option<Region>, tags: Tags) -> Reply {
     let name = &cx.bucket.name;
     let wanted = Bucket {
-        region: region
-            .as_ref()
-            .unwrap_or(&cx.request.call.caller.region)
-            .to_string(),
+        region: region.as_ref().unwrap_or(&cx.request.call.caller.region).to_string(),
         ..cx.bucket.clone()
     };
     let existing = found(cx.objects.bucket(name).await)?;
-    if existing
-        .as_ref()
-        .is_some_and(|bucket| bucket.owner != wanted.owner)
-    {
+    if existing.as_ref().is_some_and(|bucket| bucket.owner != wanted.owner) {
         return Err(bucket::name_taken());
     }
     wanted.register(cx.request, tags).await?;
@@ -74,10 +68,7 @@ pub(super) async fn delete_bucket(cx: &Context<'_>) -> Reply {
     // SeaweedFS would delete the objects with their bucket.
     if let Some(is_empty) = found(listing::is_empty(cx).await)? {
         if !is_empty {
-            return Err(ApiError::new(
-                &errors::BUCKET_NOT_EMPTY,
-                "The bucket is not empty.",
-            ));
+            return Err(ApiError::new(&errors::BUCKET_NOT_EMPTY, "The bucket is not empty."));
         }
         found(cx.forward().await)?;
     }
@@ -98,11 +89,7 @@ pub(super) async fn list_buckets(cx: &Context<'_>) -> Reply {
     if owner == AccountId::default_account().as_str() {
         let request = StoreRequest::new(Operation::ListBuckets, "", "");
         let listing: Listing = store::ask(&*cx.objects.store, request).await?;
-        for Listed {
-            name,
-            creation_date,
-        } in listing.buckets.bucket
-        {
+        for Listed { name, creation_date } in listing.buckets.bucket {
             all.insert(name.clone(), (Bucket::summary(&name, None), creation_date));
         }
     }
@@ -121,9 +108,7 @@ pub(super) async fn list_buckets(cx: &Context<'_>) -> Reply {
             && given("prefix").is_none_or(|prefix| bucket.name.starts_with(prefix))
             && given("bucket-region").is_none_or(|region| bucket.region == *region)
     });
-    let count = given("max-buckets")
-        .and_then(|count| count.parse().ok())
-        .unwrap_or(10_000);
+    let count = given("max-buckets").and_then(|count| count.parse().ok()).unwrap_or(10_000);
     let page = Vec::from_iter(matching.by_ref().take(count).map(|(bucket, created)| {
         json!({"Name": bucket.name, "BucketRegion": bucket.region, "CreationDate": created})
     }));
@@ -176,12 +161,7 @@ pub(super) async fn change_tags(cx: &Context<'_>, tags: Tags) -> Reply {
     let tag_keys: Vec<String> = match cx.input.operation {
         Operation::TagResource => Vec::new(),
         Operation::UntagResource => cx.input.values("tagKeys").map(str::to_owned).collect(),
-        _ => cx
-            .bucket
-            .tags()
-            .into_keys()
-            .filter(|key| !tags.contains_key(key))
-            .collect(),
+        _ => cx.bucket.tags().into_keys().filter(|key| !tags.contains_key(key)).collect(),
     };
     let key = Some(bucket::key(&cx.bucket.name));
     if !tag_keys.is_empty() {
@@ -190,16 +170,7 @@ pub(super) async fn change_tags(cx: &Context<'_>, tags: Tags) -> Reply {
     }
     if !tags.is_empty() {
         let tags_max = BUCKET_TAGS_MAX as u32;
-        execute(
-            cx,
-            1,
-            CatalogOp::TagResource(TagResource {
-                key,
-                tags,
-                tags_max,
-            }),
-        )
-        .await?;
+        execute(cx, 1, CatalogOp::TagResource(TagResource { key, tags, tags_max })).await?;
     }
     Ok(empty(StatusCode::NO_CONTENT))
 }

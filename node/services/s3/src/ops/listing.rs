@@ -20,9 +20,7 @@ pub(super) async fn list_objects(cx: &Context<'_>) -> Reply {
         Some(_) => names::encode_path(text),
         None => text.clone(),
     };
-    let marker = ["marker", "start-after", "key-marker"]
-        .into_iter()
-        .find_map(given);
+    let marker = ["marker", "start-after", "key-marker"].into_iter().find_map(given);
     let after = match given("continuation-token") {
         Some(token) => marker_in(token)?,
         None => marker.cloned().unwrap_or_default(),
@@ -80,9 +78,7 @@ pub(super) async fn is_empty(cx: &Context<'_>) -> Result<bool, ApiError> {
 }
 
 fn marker_in(token: &str) -> Result<String, ApiError> {
-    let marker = hex::decode(token)
-        .ok()
-        .and_then(|bytes| String::from_utf8(bytes).ok());
+    let marker = hex::decode(token).ok().and_then(|bytes| String::from_utf8(bytes).ok());
     let marker = marker.filter(|marker| !names::escapes(marker));
     marker.ok_or_else(|| errors::invalid_argument("The continuation token is invalid."))
 }

@@ -135,8 +135,7 @@ pub(crate) async fn execute(cx: &Context<'_>, content: Content<'_>) -> Reply {
             objects::complete_multipart_upload(cx, completion).await
         }
         (PutObjectTagging, _) => {
-            cx.write(Body::Whole(xml::document("Tagging", &xml::tagging(tags))))
-                .await
+            cx.write(Body::Whole(xml::document("Tagging", &xml::tagging(tags)))).await
         }
         (CopyObject | DeleteObject | DeleteObjectTagging, _) => cx.write(Body::default()).await,
         (ListObjects | ListObjectsV2 | ListObjectVersions, _) => listing::list_objects(cx).await,

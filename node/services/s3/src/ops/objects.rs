@@ -47,9 +47,7 @@ pub(super) async fn put_object(
         _ => cx.objects.write_one(cx.cause(), request).await?,
     };
     let early = || errors::store_failed("it answered before it had the data");
-    response
-        .headers_mut()
-        .extend(checksums.get().ok_or_else(early)?.clone());
+    response.headers_mut().extend(checksums.get().ok_or_else(early)?.clone());
     Ok(response)
 }
 
@@ -64,18 +62,14 @@ pub(super) async fn post_object(
     // S3 ignores a URL that it cannot read.
     let redirect = redirect.filter(|url| url.parse::<http::Uri>().is_ok());
     let stored =
-        cx.objects
-            .upload(cx.cause(), &input.key, input.headers.clone(), sized(file, sizes));
+        cx.objects.upload(cx.cause(), &input.key, input.headers.clone(), sized(file, sizes));
     let etag = format!("\"{}\"", stored.await?.etag);
     let (status, location) = match (redirect, form.field("success_action_status")) {
         (Some(url), _) => {
             let [bucket, key, etag] =
                 [&input.bucket, &input.key, &etag].map(|text| names::encode(text));
             let joint = if url.contains('?') { '&' } else { '?' };
-            (
-                StatusCode::SEE_OTHER,
-                format!("{url}{joint}bucket={bucket}&key={key}&etag={etag}"),
-            )
+            (StatusCode::SEE_OTHER, format!("{url}{joint}bucket={bucket}&key={key}&etag={etag}"))
         }
         (None, "200") => (StatusCode::OK, location),
         (None, "201") => (StatusCode::CREATED, location),
@@ -99,10 +93,9 @@ fn sized(file: Pieces<'_>, sizes: RangeInclusive<u64>) -> Pieces<'_> {
         let size = size + piece.as_ref().map_or(0, |piece| piece.len() as u64);
         match piece {
             _ if size > max => Err(errors::entity_too_large()),
-            None if size < min => Err(ApiError::new(
-                &errors::ENTITY_TOO_SMALL,
-                "The upload is smaller than allowed.",
-            )),
+            None if size < min => {
+                Err(ApiError::new(&errors::ENTITY_TOO_SMALL, "The upload is smaller than allowed."))
+            }
             piece => Ok(piece.map(|piece| (piece, (file, size)))),
         }
     });
@@ -115,11 +108,7 @@ pub(super) async fn get_object(cx: &Context<'_>) -> Reply {
     let overrides = std::mem::take(&mut request.parameters);
     let mut response = cx.objects.store.call(request).await?;
     for (name, value) in overrides {
-        set_header(
-            response.headers_mut(),
-            name.trim_start_matches("response-"),
-            &value,
-        )?;
+        set_header(response.headers_mut(), name.trim_start_matches("response-"), &value)?;
     }
     Ok(response)
 }
@@ -142,10 +131,7 @@ pub(super) async fn delete_objects(cx: &Context<'_>, keys: Verdicts, is_quiet: b
             }
         }
     }
-    Ok(xml::reply(
-        "DeleteResult",
-        json!({"Deleted": deleted, "Error": failed}),
-    ))
+    Ok(xml::reply("DeleteResult", json!({"Deleted": deleted, "Error": failed})))
 }
 
 /// The store's document would have the store's own URL.
@@ -153,10 +139,7 @@ pub(super) async fn complete_multipart_upload(cx: &Context<'_>, completion: Comp
     let location = location(cx)?;
     let response = cx.write(completion.body()).await?;
     let etag = format!("\"{}\"", store::etag(&response).ok_or_else(store::nonsense)?);
-    Ok(xml::reply(
-        "CompleteMultipartUploadResult",
-        created(cx, &location, &etag),
-    ))
+    Ok(xml::reply("CompleteMultipartUploadResult", created(cx, &location, &etag)))
 }
 
 fn created(cx: &Context<'_>, location: &str, etag: &str) -> Value {
@@ -168,10 +151,8 @@ fn location(cx: &Context<'_>) -> Result<String, ApiError> {
     let origin = cx.request.endpoint()?.to_string();
     let origin = Vec::from_iter(origin.split('/').take(3)).join("/");
     let (bucket, key) = (&cx.input.bucket, names::encode_path(&cx.input.key));
-    Ok(
-        match cx.input.is_virtual_host && origin.contains(&format!("//{bucket}.")) {
-            true => format!("{origin}/{key}"),
-            false => format!("{origin}/{bucket}/{key}"),
-        },
-    )
+    Ok(match cx.input.is_virtual_host && origin.contains(&format!("//{bucket}.")) {
+        true => format!("{origin}/{key}"),
+        false => format!("{origin}/{bucket}/{key}"),
+    })
 }

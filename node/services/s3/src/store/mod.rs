@@ -135,9 +135,7 @@ pub async fn ask<T: serde::de::DeserializeOwned>(
     // Enough for a listing of 1,000 of the longest keys.
     const BYTES_MAX: usize = 4 << 20;
     let document = store.call(request).await?.into_body().read(BYTES_MAX).await;
-    document
-        .and_then(|document| xml::parse(&document))
-        .map_err(|_| nonsense())
+    document.and_then(|document| xml::parse(&document)).map_err(|_| nonsense())
 }
 
 /// The error for an answer that cannot be read.

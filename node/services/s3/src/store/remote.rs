@@ -73,28 +73,18 @@ impl Store for Remote {
             if !matches!(operation, Operation::GetObject | Operation::HeadObject) {
                 self.check_unambiguous(&request.bucket, &request.key).await?;
             }
-            let patience = if copies(operation) {
-                COPY_TIMEOUT
-            } else {
-                STALL_TIMEOUT
-            };
+            let patience = if copies(operation) { COPY_TIMEOUT } else { STALL_TIMEOUT };
             let mut request = self.prepare(request)?;
             self.sign(&mut request).ok_or_else(error::internal_failure)?;
             let response = self.send(request, patience).await?;
-            timeout(patience, interpret(operation, response))
-                .await
-                .map_err(|_| stalled())?
+            timeout(patience, interpret(operation, response)).await.map_err(|_| stalled())?
         })
     }
 }
 
 impl Remote {
     pub(crate) fn new(config: RemoteConfig, env: &Env) -> Remote {
-        Remote {
-            config,
-            client: StreamingClient::new(env.net.clone()),
-            env: env.clone(),
-        }
+        Remote { config, client: StreamingClient::new(env.net.clone()), env: env.clone() }
     }
 
     /// SeaweedFS takes the key `x/` for the object `x`, except in a plain read. That would delete
@@ -160,9 +150,7 @@ impl Remote {
             .time(UNIX_EPOCH + Duration::from_millis(self.env.clock.now().0))
             .settings(settings);
         let all = request.headers();
-        let headers = all
-            .keys()
-            .filter_map(|name| Some((name.as_str(), header(all, name)?)));
+        let headers = all.keys().filter_map(|name| Some((name.as_str(), header(all, name)?)));
         let (method, url) = (request.method().as_str(), request.uri().to_string());
         let signable = SignableRequest::new(method, url, headers, SignableBody::UnsignedPayload);
         let signed = sigv4::sign(signable.ok()?, &params.build().ok()?.into()).ok()?;
@@ -178,9 +166,7 @@ impl Remote {
     ) -> Result<Response<Body>, ApiError> {
         let progress = Arc::new(watch::Sender::new(None));
         let mut watching = progress.subscribe();
-        let mut sending = self
-            .client
-            .send(request.map(|body| watched(body, progress.clone())));
+        let mut sending = self.client.send(request.map(|body| watched(body, progress.clone())));
         loop {
             tokio::select! {
                 biased;
@@ -223,11 +209,7 @@ async fn interpret(
     if is_success && route.method == "GET" {
         return Ok(relayed.map(|_| response.into_body()));
     }
-    let body = response
-        .into_body()
-        .read(ANSWER_BYTES_MAX)
-        .await
-        .map_err(|_| nonsense())?;
+    let body = response.into_body().read(ANSWER_BYTES_MAX).await.map_err(|_| nonsense())?;
     let answer: xml::StoreAnswer = xml::parse(&body).unwrap_or_default();
     // A copy that fails late has status 200 and an error's document.
     if !is_success || !answer.code.is_empty() {
@@ -258,9 +240,7 @@ fn relayed_headers(headers: &HeaderMap) -> HeaderMap {
     ];
     let is_relayed = |name: &str| routes::is_stored(name) || OTHERS.contains(&name);
     let relayed = headers.iter().filter(|(name, _)| is_relayed(name.as_str()));
-    relayed
-        .map(|(name, value)| (name.clone(), value.clone()))
-        .collect()
+    relayed.map(|(name, value)| (name.clone(), value.clone())).collect()
 }
 
 fn copies(operation: Operation) -> bool {

@@ -59,10 +59,7 @@ impl Sweep for Cleaner {
             }
             let deleted = self.delete(&mut findings).await;
             if let Err(error) = deleted.and(self.list(&mut findings).await) {
-                self.tier
-                    .totals
-                    .deletions
-                    .fail(&format!("cannot clean the bucket: {error}"));
+                self.tier.totals.deletions.fail(&format!("cannot clean the bucket: {error}"));
             }
         }
     }
@@ -159,28 +156,18 @@ impl Cleaner {
             };
             fence = match &parked {
                 Some(objects) => judge(objects),
-                None => groups
-                    .get(id)?
-                    .replica()
-                    .read(|machine| judge(machine.objects()?)),
+                None => groups.get(id)?.replica().read(|machine| judge(machine.objects()?)),
             };
             tokio::task::yield_now().await;
         }
         let fence = fence?;
-        let known = findings
-            .undecided
-            .get(&id)
-            .filter(|(object, _)| *object == newest);
+        let known = findings.undecided.get(&id).filter(|(object, _)| *object == newest);
         let since = known.map_or(now, |(_, since)| *since);
         findings.undecided.insert(id, (newest, since));
         if since.elapsed() >= TIMEOUT {
             // After the fence, the upload's command cannot commit. The next pass finds an orphan.
-            let command = Command {
-                group: id,
-                replicas: [groups.me()].into(),
-                bytes: fence,
-                receive: None,
-            };
+            let command =
+                Command { group: id, replicas: [groups.me()].into(), bytes: fence, receive: None };
             self.backend.router.command(command).await.ok()?;
         }
         Some(())

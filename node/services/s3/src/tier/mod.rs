@@ -64,10 +64,7 @@ impl Tiering {
             let uploader = uploader::Uploader::new(tier.clone(), backend.clone());
             workers.add(uploader.clone());
             workers.add_sweep(uploader);
-            workers.add_sweep(cleaner::Cleaner {
-                tier: tier.clone(),
-                backend: backend.clone(),
-            });
+            workers.add_sweep(cleaner::Cleaner { tier: tier.clone(), backend: backend.clone() });
         }
     }
 

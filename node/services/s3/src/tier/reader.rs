@@ -57,10 +57,7 @@ impl Bucket for Reader {
             let outcome = timeout(READ_TIMEOUT, self.supply(group, read)).await;
             let outcome = outcome.unwrap_or_else(|_| Err("the read timed out".into()));
             if let Err(error) = &outcome {
-                self.tier
-                    .totals
-                    .reads
-                    .fail(&format!("cannot read from {group}: {error}"));
+                self.tier.totals.reads.fail(&format!("cannot read from {group}: {error}"));
             }
             outcome.is_ok()
         })
@@ -80,10 +77,7 @@ impl Reader {
     }
 
     async fn supply(&self, group: GroupId, read: &mut RemoteRead) -> Result<(), String> {
-        let _admitted = self
-            .admitted
-            .try_acquire()
-            .map_err(|_| "too many reads are waiting")?;
+        let _admitted = self.admitted.try_acquire().map_err(|_| "too many reads are waiting")?;
         let _running = self.running.acquire().await;
         while let Some((object, range)) = read.needs() {
             let bytes = self.read(group, object, range.clone()).await;
@@ -135,9 +129,7 @@ impl Reader {
         if !self.cache.lock().pages.contains_key(&before) {
             return;
         }
-        let count = (read.end - read.start)
-            .min(AHEAD_PAGES_MAX)
-            .min(self.pages_max() / 4);
+        let count = (read.end - read.start).min(AHEAD_PAGES_MAX).min(self.pages_max() / 4);
         for number in read.end..(read.end + count).min(object.bytes.div_ceil(PAGE_BYTES)) {
             if self.fetches.available_permits() > FETCHES_MAX / 2
                 && let Ok(permit) = self.fetches.clone().try_acquire_owned()
@@ -165,10 +157,7 @@ impl Reader {
             drop(permit);
             page.inspect_err(|_| cache.lock().remove(id))
         });
-        let page = task
-            .map(|page| page.map_err(|error| error.to_string())?)
-            .boxed()
-            .shared();
+        let page = task.map(|page| page.map_err(|error| error.to_string())?).boxed().shared();
         locked.insert(id, page.clone());
         locked.shrink_to(self.pages_max() as usize);
         page
@@ -189,12 +178,8 @@ async fn download(
     let start = number * (PAGE_BYTES + overhead);
     let length = PAGE_BYTES.min(object_bytes - number * PAGE_BYTES) + overhead;
     let key = key(group, object);
-    let stored = tier
-        .prefix
-        .get(&key, Some(start..start + length), length as usize);
-    let stored = timeout(FETCH_TIMEOUT, stored)
-        .await
-        .map_err(|_| "the store is too slow")??;
+    let stored = tier.prefix.get(&key, Some(start..start + length), length as usize);
+    let stored = timeout(FETCH_TIMEOUT, stored).await.map_err(|_| "the store is too slow")??;
     let mut stored = Vec::from(stored.ok_or("the object is missing")?);
     if stored.len() as u64 != length {
         return Err("the object is too short".into());
@@ -252,9 +237,9 @@ pub(super) struct NoBucket(pub(super) Arc<TierTotals>);
 
 impl Bucket for NoBucket {
     fn complete<'a>(&'a self, group: GroupId, _: &'a mut RemoteRead) -> BoxFuture<'a, bool> {
-        self.0.reads.fail(&format!(
-            "{group} has data in a bucket, but this node has no --tier-url"
-        ));
+        self.0
+            .reads
+            .fail(&format!("{group} has data in a bucket, but this node has no --tier-url"));
         Box::pin(async { false })
     }
 }

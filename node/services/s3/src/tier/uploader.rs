@@ -106,9 +106,7 @@ impl Sweep for Uploader {
                 for (id, messages) in page {
                     last = id;
                     if messages.untiered_ms > 0
-                        && self
-                            .due(id, now, |policy| parked_due_at(&messages, policy))
-                            .is_some()
+                        && self.due(id, now, |policy| parked_due_at(&messages, policy)).is_some()
                         && is_first_member(&self.backend, id)
                     {
                         self.groups().open_soon(id);
@@ -127,21 +125,13 @@ impl Sweep for Uploader {
 impl Uploader {
     pub(super) fn new(tier: Arc<Tier>, backend: Backend) -> Uploader {
         let paused = Arc::default();
-        Uploader {
-            tier,
-            backend,
-            paused,
-        }
+        Uploader { tier, backend, paused }
     }
 
     fn due_in(&self, group: &Group) -> Option<Policy> {
         let replica = group.replica();
-        let now = group
-            .knows_time()
-            .then(|| replica.read(|machine| group.time(machine)))?;
-        self.due(group.id(), now, |policy| {
-            replica.read(|m| m.upload_due_at(policy))
-        })
+        let now = group.knows_time().then(|| replica.read(|machine| group.time(machine)))?;
+        self.due(group.id(), now, |policy| replica.read(|m| m.upload_due_at(policy)))
     }
 
     /// The policy under which a group has an upload due.
@@ -159,10 +149,7 @@ impl Uploader {
         };
         let shortages = self.groups().shortages();
         let is_throttled = self.backend.catalog.read(|catalog| {
-            let mut members = catalog
-                .group(group)
-                .into_iter()
-                .flat_map(|record| &record.replicas);
+            let mut members = catalog.group(group).into_iter().flat_map(|record| &record.replicas);
             members.any(|node| shortages.lacks_room_for(NodeId(*node), group))
         });
         // A follower frees its old blocks only after it has received the rest.
@@ -173,19 +160,11 @@ impl Uploader {
             policy.local = Millis(0);
         }
         // This looks only at the oldest block, which is usually too young.
-        if !is_due(&Policy {
-            object_bytes: 1,
-            ..policy
-        }) {
+        if !is_due(&Policy { object_bytes: 1, ..policy }) {
             return None;
         }
         let object_bytes = policy.object_bytes.div_ceil(URGENT_DIVISOR);
-        if is_throttled
-            && is_due(&Policy {
-                object_bytes,
-                ..policy
-            })
-        {
+        if is_throttled && is_due(&Policy { object_bytes, ..policy }) {
             policy.wait = Millis(0);
         }
         Some(policy).filter(is_due)
@@ -204,10 +183,7 @@ impl Uploader {
         let bytes = object.len();
         match self.tier.prefix.put(&name, object).await {
             Err(error) if !planted(Bug::TieredUnwritten) => {
-                self.tier
-                    .totals
-                    .uploads
-                    .fail(&format!("cannot upload {name}: {error}"));
+                self.tier.totals.uploads.fail(&format!("cannot upload {name}: {error}"));
                 let mut paused = self.paused.lock();
                 let pause = RETRY.next(paused.map_or(Duration::ZERO, |(pause, _)| pause));
                 *paused = Some((pause, after(Instant::now(), pause)));
@@ -216,11 +192,7 @@ impl Uploader {
             _ => *self.paused.lock() = None,
         }
         self.tier.totals.uploads.succeed(bytes as u64);
-        timeout(COMMIT_TIMEOUT, group.propose(command))
-            .await
-            .ok()?
-            .ok()
-            .map(drop)
+        timeout(COMMIT_TIMEOUT, group.propose(command)).await.ok()?.ok().map(drop)
     }
 
     /// Returns the object, and the command that refers to it.
@@ -250,9 +222,7 @@ impl Uploader {
 fn parked_due_at(messages: &ParkedMessages, policy: &Policy) -> Option<Millis> {
     let all_old = Millis(messages.newest_sent_ms).after(policy.local);
     let is_enough = messages.bytes >= 2 * policy.object_bytes;
-    messages
-        .upload_due_at(policy)
-        .map(|due| if is_enough { due.min(all_old) } else { due })
+    messages.upload_due_at(policy).map(|due| if is_enough { due.min(all_old) } else { due })
 }
 
 /// Encrypts an object page by page.
@@ -268,13 +238,7 @@ struct PageWriter {
 impl PageWriter {
     fn new(cipher: Cipher, id: ObjectId, capacity: usize) -> PageWriter {
         let stored = Vec::with_capacity(capacity);
-        PageWriter {
-            cipher,
-            id,
-            stored,
-            page: 0,
-            start: 0,
-        }
+        PageWriter { cipher, id, stored, page: 0, start: 0 }
     }
 
     fn write(&mut self, mut plain: &[u8]) {
@@ -296,8 +260,7 @@ impl PageWriter {
     }
 
     fn close_page(&mut self) {
-        self.cipher
-            .encrypt(context(self.id, self.page), &mut self.stored, self.start);
+        self.cipher.encrypt(context(self.id, self.page), &mut self.stored, self.start);
         (self.page, self.start) = (self.page + 1, self.stored.len());
     }
 }

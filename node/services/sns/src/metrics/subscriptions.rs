@@ -76,12 +76,8 @@ impl Subscriptions {
 
     pub(crate) fn get(&self, id: SubscriptionId) -> Option<SubscriptionCounts> {
         let generations = self.0.lock();
-        let entry = generations
-            .iter()
-            .find_map(|all| all.get(&u128::from_be_bytes(id.0)))?;
-        let recent = entry
-            .periods
-            .filter(|[_, current]| current.0.elapsed() < 2 * PERIOD);
+        let entry = generations.iter().find_map(|all| all.get(&u128::from_be_bytes(id.0)))?;
+        let recent = entry.periods.filter(|[_, current]| current.0.elapsed() < 2 * PERIOD);
         Some(SubscriptionCounts {
             rate: recent.map_or(0.0, |[(start, before), _]| {
                 (entry.counts.delivered - before) as f64 / start.elapsed().max(PERIOD).as_secs_f64()
@@ -97,11 +93,7 @@ impl Subscriptions {
             return;
         };
         let [current, previous] = &mut *self.0.lock();
-        change(
-            current
-                .entry(id)
-                .or_insert_with(|| previous.remove(&id).unwrap_or_default()),
-        );
+        change(current.entry(id).or_insert_with(|| previous.remove(&id).unwrap_or_default()));
         if current.len() >= GENERATION_MAX {
             *previous = std::mem::take(current);
         }

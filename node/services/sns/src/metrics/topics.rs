@@ -53,11 +53,7 @@ pub(crate) struct Topics {
 impl Topics {
     pub(crate) fn new(meters: Meters) -> Topics {
         let totals = Mutex::default();
-        Topics {
-            totals,
-            meters,
-            subscriptions: Subscriptions::default(),
-        }
+        Topics { totals, meters, subscriptions: Subscriptions::default() }
     }
 
     /// Updates a topic's counters, and passes the outcomes of notifications on to CloudWatch.
@@ -74,25 +70,20 @@ impl Topics {
         drop(topics);
         if after != before {
             let added = std::array::from_fn(|at| after[at] - before[at]);
-            self.meters
-                .record(Some(topic), |events| meters::ended(events, added));
+            self.meters.record(Some(topic), |events| meters::ended(events, added));
         }
     }
 
     /// Counts published messages, by their sizes in bytes.
     pub(crate) fn published(&self, topic: &ResourceKey, sizes: Tally) {
         self.count(topic, |totals| totals.published += sizes.count);
-        self.meters
-            .record(Some(topic), |events| meters::published(events, sizes));
+        self.meters.record(Some(topic), |events| meters::published(events, sizes));
     }
 
     /// Counts notifications that a filter policy rejected.
     pub(crate) fn filtered(&self, topic: &ResourceKey, why: Unmatched, count: u64) {
-        self.count(topic, |totals| {
-            *totals.filtered.entry(name(why)).or_default() += count
-        });
-        self.meters
-            .record(Some(topic), |events| meters::filtered(events, why, count));
+        self.count(topic, |totals| *totals.filtered.entry(name(why)).or_default() += count);
+        self.meters.record(Some(topic), |events| meters::filtered(events, why, count));
     }
 
     /// Reports that deliveries wait for a KMS key.

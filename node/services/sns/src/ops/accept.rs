@@ -25,32 +25,19 @@ pub(crate) async fn accept(
     let Transfer { sender, to, .. } = transfer;
     let arn = TopicRef::read(&to.to_string()).ok_or(TransferError::Missing)?;
     let name = topic_key(&arn);
-    let topic = backend
-        .catalog
-        .resource::<Topic>(&name, backend.limits.timeout)
-        .await;
+    let topic = backend.catalog.resource::<Topic>(&name, backend.limits.timeout).await;
     let topic = topic.map_err(|_| TransferError::Unavailable)?;
-    let topic = topic
-        .filter(|topic| !topic.settings.fifo)
-        .ok_or(TransferError::Missing)?;
+    let topic = topic.filter(|topic| !topic.settings.fifo).ok_or(TransferError::Missing)?;
     let mut target = topic.target(to);
     if target.policy.is_none() {
         // The default policy is not stored. It admits services that act for the topic's owner.
         target = Target::new(&target.arn, &default_policy(&arn), &target.tags).into();
     }
-    let checked = backend
-        .access
-        .check(sender, "SNS:Publish", &target, &Keys::default());
+    let checked = backend.access.check(sender, "SNS:Publish", &target, &Keys::default());
     checked.map_err(|_| TransferError::Denied)?;
-    let key = backend
-        .sealer
-        .key(topic.encryption.as_ref(), Some(sender))
-        .await?;
+    let key = backend.sealer.key(topic.encryption.as_ref(), Some(sender)).await?;
     let publisher = sender.identity.principal.user_id();
-    let mut accept = Accept {
-        origin: transfer.origin,
-        ..Accept::default()
-    };
+    let mut accept = Accept { origin: transfer.origin, ..Accept::default() };
     let mut sizes = Vec::new();
     for message in transfer.messages {
         let published = plain(message.body.clone());
@@ -78,10 +65,7 @@ pub(crate) async fn accept(
     }
     let accepted = accept.entries.len();
     if let Some(sizes) = Tally::of(sizes) {
-        backend
-            .internal()
-            .topic(topic.log().group, TopicOp::Accept(accept))
-            .await?;
+        backend.internal().topic(topic.log().group, TopicOp::Accept(accept)).await?;
         sns.topics.published(&name, sizes);
     }
     Ok(transfer.messages.len() - accepted)

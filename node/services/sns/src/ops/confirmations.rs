@@ -39,10 +39,7 @@ pub(super) fn new_token(topic: &TopicView) -> Result<String> {
 /// topic.
 pub(super) fn topic_of_token(context: &Context<'_>, token: &str) -> Option<TopicRef> {
     let group = GroupId(u64::from_str_radix(token.get(..GROUP_DIGITS)?, 16).ok()?);
-    let key = context
-        .backend
-        .catalog
-        .read(|catalog| catalog.group(group)?.resource.clone())?;
+    let key = context.backend.catalog.read(|catalog| catalog.group(group)?.resource.clone())?;
     topic_of(&key)
 }
 
@@ -55,9 +52,7 @@ pub(super) async fn send(
     kind: DeliveryKind,
     token: &str,
 ) -> Result<()> {
-    let deliveries = context
-        .resource::<Deliveries<Topic>>(&deliveries_key(topic))
-        .await?;
+    let deliveries = context.resource::<Deliveries<Topic>>(&deliveries_key(topic)).await?;
     let deliveries = deliveries.ok_or_else(errors::topic_does_not_exist)?;
     let now = context.backend.env.clock.now();
     let attributes = &view.record.attributes;
@@ -89,10 +84,7 @@ pub(super) async fn send(
         messages: vec![message],
         ended_before: 0,
     };
-    let command = QueueCommand {
-        op: Some(QueueOp::Accept(accept)),
-        ..QueueCommand::default()
-    };
+    let command = QueueCommand { op: Some(QueueOp::Accept(accept)), ..QueueCommand::default() };
     let (to, command) = (deliveries.partition(0), command.encode_to_vec().into());
     let waited = &mut Duration::default();
     let reply: Option<QueueReply> = context.partition_reply(to, command, None, waited).await?;

@@ -48,12 +48,8 @@ pub(super) async fn send<S: Resource>(
         group: message.endpoint,
         ..SendEntry::default()
     };
-    let command = QueueCommand {
-        invocation,
-        op: Some(QueueOp::Send(Send {
-            entries: vec![entry],
-        })),
-    };
+    let command =
+        QueueCommand { invocation, op: Some(QueueOp::Send(Send { entries: vec![entry] })) };
     let (to, command) = (deliveries.partition(0), command.encode_to_vec().into());
     let waited = &mut Duration::default();
     let reply: Option<QueueReply> = context.partition_reply(to, command, None, waited).await?;
@@ -62,6 +58,5 @@ pub(super) async fn send<S: Resource>(
         other => return Err(unexpected_reply(&other)),
     };
     let id = sent.and_then(|sent| sent.message_id.as_ref().try_into().ok());
-    id.map(MessageId)
-        .ok_or_else(|| unexpected_reply(&"a message without an id"))
+    id.map(MessageId).ok_or_else(|| unexpected_reply(&"a message without an id"))
 }

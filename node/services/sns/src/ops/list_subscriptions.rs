@@ -105,8 +105,5 @@ pub(super) async fn list_subscriptions_by_topic(
     let topic = current_topic(context, &input.topic).await?;
     let after = input.page.after();
     let listed = of_topic(context, &input.topic, &topic, after).await?;
-    Ok(list_subscriptions_by_topic::Output::new(
-        &input.page,
-        listed.into_iter(),
-    ))
+    Ok(list_subscriptions_by_topic::Output::new(&input.page, listed.into_iter()))
 }

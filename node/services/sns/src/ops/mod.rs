@@ -101,21 +101,14 @@ async fn current_topic(context: &Context<'_>, topic: &TopicRef) -> Result<Arc<To
 
 /// Runs an operation on a topic's group.
 async fn ask_topic(context: &Context<'_>, topic: &TopicView, op: TopicOp) -> Result<TopicAnswer> {
-    let command = TopicCommand {
-        invocation: context.invocation.clone(),
-        op: Some(op),
-    };
+    let command = TopicCommand { invocation: context.invocation.clone(), op: Some(op) };
     let command = command.encode_to_vec().into();
-    let reply = context
-        .partition_reply(topic.log(), command, None, &mut Duration::default())
-        .await?;
+    let reply =
+        context.partition_reply(topic.log(), command, None, &mut Duration::default()).await?;
     let reply: raft::command::topic::TopicReply = reply.ok_or_else(errors::topic_does_not_exist)?;
     let answer = reply.answer;
     if answer == Some(TopicAnswer::Rejected(TopicRejection::SubscriptionTooLarge.into())) {
-        return Err(context
-            .call
-            .framing
-            .too_large("subscription", SUBSCRIPTION_BYTES_MAX));
+        return Err(context.call.framing.too_large("subscription", SUBSCRIPTION_BYTES_MAX));
     }
     answer.ok_or_else(|| unexpected_reply(&"a reply without an answer"))
 }
@@ -139,16 +132,9 @@ async fn find_subscription(
 ) -> Result<(Arc<TopicView>, Subscription)> {
     let topic = context.resource(&topic_key(&subscription.topic)).await?;
     let topic = topic.ok_or_else(errors::subscription_does_not_exist)?;
-    let list = List {
-        id: subscription.id.0.to_vec().into(),
-        max: 1,
-        ..List::default()
-    };
+    let list = List { id: subscription.id.0.to_vec().into(), max: 1, ..List::default() };
     let mut listed = read_subscriptions(context, &topic, list).await?;
-    let found = listed
-        .subscriptions
-        .pop()
-        .ok_or_else(errors::subscription_does_not_exist)?;
+    let found = listed.subscriptions.pop().ok_or_else(errors::subscription_does_not_exist)?;
     check_owner(context, &subscription.topic, &found)?;
     Ok((topic, found))
 }

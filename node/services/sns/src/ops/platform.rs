@@ -37,9 +37,7 @@ async fn find_application(
     application: &ApplicationRef,
     missing: fn() -> ApiError,
 ) -> Result<Arc<ApplicationView>> {
-    let found = context
-        .resource::<PlatformApplication>(&application_key(application))
-        .await?;
+    let found = context.resource::<PlatformApplication>(&application_key(application)).await?;
     found.ok_or_else(missing)
 }
 
@@ -49,11 +47,8 @@ pub(super) async fn find_device(
     application: &ApplicationView,
     endpoint: &EndpointRef,
 ) -> Result<Option<(u64, DeviceAttributes)>> {
-    let read = ReadItems {
-        key: Bytes::copy_from_slice(&endpoint.id.0),
-        max: 1,
-        ..ReadItems::default()
-    };
+    let read =
+        ReadItems { key: Bytes::copy_from_slice(&endpoint.id.0), max: 1, ..ReadItems::default() };
     let found = read_items(context, application, read).await?.pop();
     let found = found.map(|item| Ok((item.version, device_attributes(&item)?)));
     found.transpose()
@@ -117,9 +112,7 @@ pub(super) async fn create_platform_application(
     };
     let (invocation, differs) = (context.invocation.clone(), errors::application_exists);
     create_once_free(context, invocation, create, differs, errors::topic_does_not_exist).await?;
-    Ok(create_platform_application::Output {
-        platform_application_arn: input.application,
-    })
+    Ok(create_platform_application::Output { platform_application_arn: input.application })
 }
 
 pub(super) async fn list_platform_applications(
@@ -143,10 +136,7 @@ pub(super) async fn list_platform_applications(
         });
         found.collect()
     });
-    Ok(list_platform_applications::Output::new(
-        &input.page,
-        applications.into_iter(),
-    ))
+    Ok(list_platform_applications::Output::new(&input.page, applications.into_iter()))
 }
 
 pub(super) async fn get_platform_application_attributes(
@@ -156,9 +146,7 @@ pub(super) async fn get_platform_application_attributes(
     context.catch_up().await?;
     let missing = errors::application_does_not_exist;
     let application = find_application(context, &input.application, missing).await?;
-    Ok(get_platform_application_attributes::Output::new(
-        &application.record.attributes,
-    ))
+    Ok(get_platform_application_attributes::Output::new(&application.record.attributes))
 }
 
 pub(super) async fn set_platform_application_attributes(
@@ -211,9 +199,7 @@ pub(super) async fn create_platform_endpoint(
             endpoint
         }
     };
-    Ok(create_platform_endpoint::Output {
-        endpoint_arn: endpoint,
-    })
+    Ok(create_platform_endpoint::Output { endpoint_arn: endpoint })
 }
 
 pub(super) async fn list_endpoints_by_platform_application(
@@ -233,10 +219,7 @@ pub(super) async fn list_endpoints_by_platform_application(
         Ok((item.number, endpoint, device_attributes(item)?))
     });
     let listed: Vec<_> = listed.collect::<Result<_>>()?;
-    Ok(list_endpoints_by_platform_application::Output::new(
-        &input.page,
-        listed.into_iter(),
-    ))
+    Ok(list_endpoints_by_platform_application::Output::new(&input.page, listed.into_iter()))
 }
 
 pub(super) async fn get_endpoint_attributes(

@@ -28,14 +28,9 @@ pub(super) async fn admit(
     topic: &TopicView,
     message: Published,
 ) -> Result<Admitted> {
-    let protection = topic
-        .protection()
-        .map_err(|error| errors::unreadable_protection(&error))?;
+    let protection = topic.protection().map_err(|error| errors::unreadable_protection(&error))?;
     let Some(protection) = protection else {
-        return Ok(Admitted {
-            message,
-            audit: None,
-        });
+        return Ok(Admitted { message, audit: None });
     };
     let name = publisher.to_owned();
     let draw = backend.env.random.next_u64();

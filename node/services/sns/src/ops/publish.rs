@@ -48,10 +48,7 @@ pub(super) async fn publish(
     let message = protect::admit(context.backend, publisher(context), &topic, message).await?;
     let mut published = add(context, &topic, vec![message]).await?;
     let published = published.pop().ok_or_else(error::internal_failure)?;
-    Ok(publish::Output {
-        message_id: published.id,
-        sequence_number: published.sequence,
-    })
+    Ok(publish::Output { message_id: published.id, sequence_number: published.sequence })
 }
 
 fn publisher<'a>(context: &'a Context<'_>) -> &'a str {
@@ -72,19 +69,12 @@ async fn add(
     messages: Vec<Admitted>,
 ) -> Result<Vec<Added>> {
     let sealer = &context.backend.sealer;
-    let key = sealer
-        .key(topic.encryption.as_ref(), Some(&context.requester))
-        .await;
+    let key = sealer.key(topic.encryption.as_ref(), Some(&context.requester)).await;
     let key = key.map_err(|error| KEY_ERRORS.of(&error))?;
     let sizes = Tally::of(messages.iter().map(|admitted| admitted.message.size() as u64));
     let messages = messages.into_iter();
     let (entries, audits): (Vec<PublishEntry>, Vec<Option<Audit>>) = messages
-        .map(|admitted| {
-            (
-                entry(admitted.message, &context.call, key.as_deref()),
-                admitted.audit,
-            )
-        })
+        .map(|admitted| (entry(admitted.message, &context.call, key.as_deref()), admitted.audit))
         .unzip();
     let wanted = entries.len();
     let publish = TopicOp::Publish(Publish { entries });

@@ -56,19 +56,12 @@ async fn read_phone(
     view: &TextMessagesView,
     number: &PhoneNumber,
 ) -> Result<(u64, Phone)> {
-    let read = ReadItems {
-        key: key(number.as_str()),
-        max: 1,
-        ..ReadItems::default()
-    };
+    let read = ReadItems { key: key(number.as_str()), max: 1, ..ReadItems::default() };
     let found = read_items(context, view, read).await?.pop();
     let phone = found.as_ref().and_then(kind);
     let phone = match phone {
         Some(TextItemKind::Phone(phone)) => phone,
-        _ => Phone {
-            number: number.to_string(),
-            ..Phone::default()
-        },
+        _ => Phone { number: number.to_string(), ..Phone::default() },
     };
     Ok((found.map_or(0, |item| item.version), phone))
 }
@@ -114,9 +107,7 @@ fn behind(
     phones: Vec<(PhoneNumber, Phone)>,
     after: Option<&PhoneNumber>,
 ) -> impl Iterator<Item = (PhoneNumber, Phone)> {
-    phones
-        .into_iter()
-        .filter(move |(number, _)| after.is_none_or(|after| number > after))
+    phones.into_iter().filter(move |(number, _)| after.is_none_or(|after| number > after))
 }
 
 pub(super) async fn get_sms_attributes(
@@ -126,10 +117,7 @@ pub(super) async fn get_sms_attributes(
     context.catch_up().await?;
     let view = known_text_messages(context).await?;
     let attributes = view.map(|view| view.record.attributes.clone());
-    Ok(get_sms_attributes::Output::new(
-        &input,
-        attributes.unwrap_or_default(),
-    ))
+    Ok(get_sms_attributes::Output::new(&input, attributes.unwrap_or_default()))
 }
 
 pub(super) async fn set_sms_attributes(
@@ -164,10 +152,7 @@ pub(super) async fn list_phone_numbers_opted_out(
 ) -> Result<list_phone_numbers_opted_out::Output> {
     let phones = behind(read_phones(context).await?, input.page.after());
     let opted_out = phones.filter(|(_, phone)| phone.opted_out);
-    Ok(list_phone_numbers_opted_out::Output::new(
-        &input.page,
-        opted_out.map(|(number, _)| number),
-    ))
+    Ok(list_phone_numbers_opted_out::Output::new(&input.page, opted_out.map(|(number, _)| number)))
 }
 
 /// AWS allows this once in 30 days per number. Here, the gateway can report the opt-out again.
@@ -176,12 +161,7 @@ pub(super) async fn opt_in_phone_number(
     input: opt_in_phone_number::Input,
 ) -> Result<opt_in_phone_number::Output> {
     if let Some(view) = known_text_messages(context).await? {
-        let change = |phone| {
-            Ok(Phone {
-                opted_out: false,
-                ..phone
-            })
-        };
+        let change = |phone| Ok(Phone { opted_out: false, ..phone });
         change_phone(context, &view, &input.number, change).await?;
     }
     Ok(opt_in_phone_number::Output {})
@@ -192,10 +172,7 @@ pub(super) async fn list_origination_numbers(
     _: &Context<'_>,
     input: list_origination_numbers::Input,
 ) -> Result<list_origination_numbers::Output> {
-    Ok(list_origination_numbers::Output::new(
-        &input.page,
-        std::iter::empty(),
-    ))
+    Ok(list_origination_numbers::Output::new(&input.page, std::iter::empty()))
 }
 
 /// No account is in the sandbox: the gateway's operator decides who gets messages.
@@ -203,9 +180,7 @@ pub(super) async fn get_sms_sandbox_account_status(
     _: &Context<'_>,
     _: get_sms_sandbox_account_status::Input,
 ) -> Result<get_sms_sandbox_account_status::Output> {
-    Ok(get_sms_sandbox_account_status::Output {
-        is_in_sandbox: false,
-    })
+    Ok(get_sms_sandbox_account_status::Output { is_in_sandbox: false })
 }
 
 /// Sends a one-time password to the number. An existing number gets a new password.
@@ -219,9 +194,7 @@ pub(super) async fn create_sms_sandbox_phone_number(
         return Err(errors::phone_number_opted_out());
     }
     let known = read_phones(context).await?;
-    let others = known
-        .iter()
-        .filter(|(number, phone)| phone.sandboxed && *number != input.number);
+    let others = known.iter().filter(|(number, phone)| phone.sandboxed && *number != input.number);
     if others.count() >= NUMBERS_MAX {
         return Err(errors::too_many_sandbox_numbers());
     }
@@ -265,10 +238,7 @@ pub(super) async fn verify_sms_sandbox_phone_number(
         if !is_fresh || phone.password != input.password.as_str() {
             return Err(errors::wrong_one_time_password());
         }
-        Ok(Phone {
-            verified: true,
-            ..phone
-        })
+        Ok(Phone { verified: true, ..phone })
     };
     change_phone(context, &view, &input.number, change).await?;
     Ok(verify_sms_sandbox_phone_number::Output {})
@@ -280,10 +250,8 @@ pub(super) async fn list_sms_sandbox_phone_numbers(
 ) -> Result<list_sms_sandbox_phone_numbers::Output> {
     let phones = behind(read_phones(context).await?, input.page.after());
     let sandboxed = phones.filter(|(_, phone)| phone.sandboxed);
-    let listed = sandboxed.map(|(number, phone)| SandboxNumber {
-        number,
-        verified: phone.verified,
-    });
+    let listed =
+        sandboxed.map(|(number, phone)| SandboxNumber { number, verified: phone.verified });
     Ok(list_sms_sandbox_phone_numbers::Output::new(&input.page, listed))
 }
 
@@ -294,11 +262,7 @@ pub(super) async fn delete_sms_sandbox_phone_number(
     let view = known_text_messages(context).await?;
     let view = view.ok_or_else(errors::phone_number_not_in_sandbox)?;
     let change = |phone: Phone| match phone.sandboxed {
-        true => Ok(Phone {
-            number: phone.number,
-            opted_out: phone.opted_out,
-            ..Phone::default()
-        }),
+        true => Ok(Phone { number: phone.number, opted_out: phone.opted_out, ..Phone::default() }),
         false => Err(errors::phone_number_not_in_sandbox()),
     };
     change_phone(context, &view, &input.number, change).await?;

@@ -94,20 +94,13 @@ pub(super) async fn subscribe(
         confirmations::send(context, &input.topic, &topic, &subscription, kind, token).await?;
     }
     let arn = subscription_ref(&input.topic, &subscription)?;
-    Ok(subscribe::Output::new(
-        &arn,
-        subscription.is_pending(),
-        input.return_arn,
-    ))
+    Ok(subscribe::Output::new(&arn, subscription.is_pending(), input.return_arn))
 }
 
 /// Checks that messages can reach an endpoint. A queue need not exist yet.
 async fn check_endpoint(context: &Context<'_>, endpoint: &Endpoint) -> Result<()> {
     check_gateway(context, endpoint.protocol)?;
-    if !matches!(
-        endpoint.protocol,
-        Protocol::Sqs | Protocol::Http | Protocol::Https
-    ) {
+    if !matches!(endpoint.protocol, Protocol::Sqs | Protocol::Http | Protocol::Https) {
         until_all_deliver(context).await?;
     }
     match endpoint.protocol {
@@ -177,10 +170,7 @@ pub(super) async fn unsubscribe(
         true => confirmations::new_token(&topic)?,
         false => String::new(),
     };
-    let end = Unsubscribe {
-        id: subscription.id.clone(),
-        token: token.clone(),
-    };
+    let end = Unsubscribe { id: subscription.id.clone(), token: token.clone() };
     ask_topic(context, &topic, TopicOp::Unsubscribe(end)).await?;
     if !token.is_empty() {
         let (name, kind) = (&input.subscription.topic, DeliveryKind::UnsubscribeConfirmation);

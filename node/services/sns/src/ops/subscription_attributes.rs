@@ -53,11 +53,7 @@ pub(super) async fn set_subscription_attributes(
     }
     changes.retain(|name, value| before.get(name).map_or("", String::as_str) != value);
     check_role(context, &changes)?;
-    let set = SetSubscription {
-        id: subscription.id.clone(),
-        changes,
-        replay,
-    };
+    let set = SetSubscription { id: subscription.id.clone(), changes, replay };
     match ask_topic(context, &topic, TopicOp::SetSubscription(set)).await? {
         TopicAnswer::Subscription(_) => Ok(set_subscription_attributes::Output {}),
         // The only possible rejection: the subscription has ended meanwhile.

@@ -23,11 +23,8 @@ pub(super) async fn tag_resource(
     context: &Context<'_>,
     input: tag_resource::Input,
 ) -> Result<tag_resource::Output> {
-    let tag = TagResource {
-        key: Some(topic_key(&input.topic)),
-        tags: input.tags,
-        tags_max: TAGS_MAX,
-    };
+    let tag =
+        TagResource { key: Some(topic_key(&input.topic)), tags: input.tags, tags_max: TAGS_MAX };
     change(context, CatalogOp::TagResource(tag)).await
 }
 
@@ -35,10 +32,7 @@ pub(super) async fn untag_resource(
     context: &Context<'_>,
     input: untag_resource::Input,
 ) -> Result<untag_resource::Output> {
-    let untag = UntagResource {
-        key: Some(topic_key(&input.topic)),
-        tag_keys: input.tag_keys,
-    };
+    let untag = UntagResource { key: Some(topic_key(&input.topic)), tag_keys: input.tag_keys };
     change(context, CatalogOp::UntagResource(untag)).await
 }
 

@@ -48,10 +48,7 @@ pub(super) async fn set_topic_attributes(
     let mut subscribed: Vec<Protocol> = Vec::new();
     if input.change.depends_on_subscriptions() {
         let topic = current_topic(context, &input.topic).await?;
-        let list = List {
-            max: SUBSCRIPTIONS_MAX,
-            ..List::default()
-        };
+        let list = List { max: SUBSCRIPTIONS_MAX, ..List::default() };
         let listed = read_subscriptions(context, &topic, list).await?.subscriptions;
         let protocols = listed.iter().filter_map(|one| Protocol::named(&one.protocol));
         subscribed.extend(protocols);

@@ -34,13 +34,7 @@ pub(super) async fn create_topic(
     let record = {
         let (invocation, differs) =
             (context.invocation.clone(), errors::topic_has_other_attributes);
-        create_once_free(
-            context,
-            invocation,
-            command,
-            differs,
-            errors::topic_does_not_exist,
-        )
+        create_once_free(context, invocation, command, differs, errors::topic_does_not_exist)
     }
     .await?;
     // An existing topic must have the given tags. It may have more.

@@ -24,9 +24,8 @@ const BITS: usize = 2048;
 /// AWS's Java library rejects certificates with any other name.
 const COMMON_NAME: &str = "sns.amazonaws.com";
 /// The prefix of a SHA-1 digest in a signature (RFC 8017, section 9.2).
-const SHA1_PREFIX: [u8; 15] = [
-    0x30, 0x21, 0x30, 0x09, 0x06, 0x05, 0x2b, 0x0e, 0x03, 0x02, 0x1a, 0x05, 0x00, 0x04, 0x14,
-];
+const SHA1_PREFIX: [u8; 15] =
+    [0x30, 0x21, 0x30, 0x09, 0x06, 0x05, 0x2b, 0x0e, 0x03, 0x02, 0x1a, 0x05, 0x00, 0x04, 0x14];
 const SHA1_BYTES: usize = 20;
 /// Bytes taken from the certificate's SHA-256 digest. AWS's names also have 32 hexadecimal digits.
 const FINGERPRINT_BYTES: usize = 16;
@@ -131,10 +130,8 @@ impl Key {
     fn signature(&self, version: SignatureVersion, text: &str) -> anyhow::Result<String> {
         let signature = match version {
             SignatureVersion::Sha1 => {
-                let scheme = Pkcs1v15Sign {
-                    hash_len: Some(SHA1_BYTES),
-                    prefix: SHA1_PREFIX.into(),
-                };
+                let scheme =
+                    Pkcs1v15Sign { hash_len: Some(SHA1_BYTES), prefix: SHA1_PREFIX.into() };
                 let digest = digest(&SHA1_FOR_LEGACY_USE_ONLY, text.as_bytes());
                 self.sha1.sign(scheme, digest.as_ref())?
             }
@@ -170,17 +167,12 @@ mod tests {
         let certificate = pem.parse_x509().unwrap();
         let public = &*certificate.public_key().subject_public_key.data;
         let check = |algorithm: &'static dyn VerificationAlgorithm, version| {
-            let signature = STANDARD
-                .decode(key.signature(version, "a text").unwrap())
-                .unwrap();
+            let signature = STANDARD.decode(key.signature(version, "a text").unwrap()).unwrap();
             let public = UnparsedPublicKey::new(algorithm, public);
             public.verify(b"a text", &signature).unwrap();
             assert!(public.verify(b"another text", &signature).is_err());
         };
-        check(
-            &RSA_PKCS1_2048_8192_SHA1_FOR_LEGACY_USE_ONLY,
-            SignatureVersion::Sha1,
-        );
+        check(&RSA_PKCS1_2048_8192_SHA1_FOR_LEGACY_USE_ONLY, SignatureVersion::Sha1);
         check(&RSA_PKCS1_2048_8192_SHA256, SignatureVersion::Sha256);
     }
 }

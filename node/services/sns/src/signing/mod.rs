@@ -131,11 +131,7 @@ impl Signing {
         };
         let certificate_url = format!("{}{PATH}{}{EXTENSION}", self.endpoint, key.fingerprint());
         let value = self.recent.get(version, text, key).await?;
-        Ok(Signature {
-            version,
-            value,
-            certificate_url,
-        })
+        Ok(Signature { version, value, certificate_url })
     }
 }
 
@@ -164,10 +160,7 @@ impl KeySource {
             Some(record) => record,
             None => self.create_key().await?,
         };
-        let text = record
-            .attributes
-            .get(PRIVATE_KEY)
-            .context("the record has no key")?;
+        let text = record.attributes.get(PRIVATE_KEY).context("the record has no key")?;
         self.cryptography.read(text)
     }
 

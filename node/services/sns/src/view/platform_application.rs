@@ -18,9 +18,7 @@ impl Resource for PlatformApplication {
     const TYPE: ResourceType = ResourceType::PlatformApplication;
 
     fn parse(record: &ResourceRecord) -> PlatformApplication {
-        PlatformApplication {
-            settings: ApplicationSettings::of(&record.attributes),
-        }
+        PlatformApplication { settings: ApplicationSettings::of(&record.attributes) }
     }
 }
 

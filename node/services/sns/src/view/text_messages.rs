@@ -20,9 +20,7 @@ impl Resource for TextMessages {
     const TYPE: ResourceType = ResourceType::TextMessages;
 
     fn parse(record: &ResourceRecord) -> TextMessages {
-        TextMessages {
-            settings: SmsSettings::of(&record.attributes),
-        }
+        TextMessages { settings: SmsSettings::of(&record.attributes) }
     }
 }
 

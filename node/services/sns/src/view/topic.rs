@@ -47,10 +47,7 @@ impl Resource for Topic {
 }
 
 fn encryption(record: &ResourceRecord) -> Option<Encryption> {
-    let key_id = record
-        .attributes
-        .get("KmsMasterKeyId")
-        .filter(|id| !id.is_empty())?;
+    let key_id = record.attributes.get("KmsMasterKeyId").filter(|id| !id.is_empty())?;
     let topic = topic_of(record.key.as_ref()?)?;
     Some(Encryption::new(key_id, topic.to_string(), None))
 }

@@ -164,10 +164,7 @@ impl Watched {
             return;
         }
         let until = until.min(Instant::now() + QUEUE_TIMEOUT);
-        let answers = self
-            .partitions
-            .iter()
-            .map(|id| counts(backend, GroupId(*id), until));
+        let answers = self.partitions.iter().map(|id| counts(backend, GroupId(*id), until));
         self.counts = join_all(answers).await.into_iter().flatten().collect();
         // A sum without one partition would be too low, and an alarm would remove workers.
         if self.counts.len() < self.partitions.len() && !planted(Bug::GaugePartial) {
@@ -197,16 +194,8 @@ mod tests {
     use super::*;
 
     fn parked(visible: u64) -> Watched {
-        let counts = vec![CountsReply {
-            parked: true,
-            last: 7,
-            visible,
-            ..CountsReply::default()
-        }];
-        Watched {
-            counts,
-            ..Watched::new(&[1])
-        }
+        let counts = vec![CountsReply { parked: true, last: 7, visible, ..CountsReply::default() }];
+        Watched { counts, ..Watched::new(&[1]) }
     }
 
     #[test]

@@ -28,16 +28,10 @@ pub(super) fn readings(partitions: &[CountsReply], is_fifo: bool) -> Readings {
             messages => Some(counts.groups?.busy.min(messages)),
         });
         let metric = SQS.count("ApproximateNumberOfGroupsWithInflightMessages");
-        readings.extend(
-            busy.sum::<Option<u64>>()
-                .map(|busy| (metric, Reading::Number(busy))),
-        );
+        readings.extend(busy.sum::<Option<u64>>().map(|busy| (metric, Reading::Number(busy))));
     } else if let Some(noisy) = partitions.iter().filter_map(|c| Some(c.groups?.busy)).max() {
         // A group of a standard queue is in all partitions, so a sum would count it repeatedly.
-        readings.push((
-            SQS.count("ApproximateNumberOfNoisyGroups"),
-            Reading::Number(noisy),
-        ));
+        readings.push((SQS.count("ApproximateNumberOfNoisyGroups"), Reading::Number(noisy)));
         readings.extend(backlog(QUIET, &Vec::from_iter(partitions.iter().map(quiet))));
     }
     readings

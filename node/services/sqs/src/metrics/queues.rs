@@ -100,9 +100,7 @@ impl Queues {
             after = *last;
             catalog.read(|c| {
                 for (id, parked) in &page {
-                    let mine = c
-                        .group(*id)
-                        .filter(|record| rank(record, me, &is_there) == Some(0));
+                    let mine = c.group(*id).filter(|record| rank(record, me, &is_there) == Some(0));
                     let key = mine.and_then(|record| record.resource.as_ref());
                     if let Some(key) = key.filter(|key| is_queue(key)) {
                         self.0.entry(key.clone()).or_default().add_parked(parked);
@@ -131,11 +129,7 @@ impl Queues {
         page.gauge(&MESSAGES, ["visible".into()], sum(|counts| counts.visible));
         page.gauge(&MESSAGES, ["in_flight".into()], sum(|counts| counts.in_flight));
         page.gauge(&MESSAGES, ["delayed".into()], sum(|counts| counts.delayed));
-        page.gauge(
-            &MESSAGES_EXPIRED,
-            [],
-            self.0.values().map(|queue| queue.expired).sum::<u64>(),
-        );
+        page.gauge(&MESSAGES_EXPIRED, [], self.0.values().map(|queue| queue.expired).sum::<u64>());
         let ages = self.0.values().map(|queue| queue.age_seconds(now));
         page.gauge(&OLDEST_AGE, [], ages.fold(0.0, f64::max));
 
@@ -163,13 +157,8 @@ fn is_queue(key: &ResourceKey) -> bool {
 }
 
 fn show(key: &ResourceKey, queue: &Queue, now: Millis, page: &mut Page) {
-    let labels = || {
-        [
-            key.account.clone().into(),
-            key.region.clone().into(),
-            key.name.clone().into(),
-        ]
-    };
+    let labels =
+        || [key.account.clone().into(), key.region.clone().into(), key.name.clone().into()];
     page.gauge(&QUEUE_VISIBLE, labels(), queue.counts.visible);
     page.gauge(&QUEUE_IN_FLIGHT, labels(), queue.counts.in_flight);
     page.gauge(&QUEUE_DELAYED, labels(), queue.counts.delayed);
@@ -205,19 +194,10 @@ mod tests {
 
     fn stats(visible: u64, oldest_sent: Option<u64>) -> QueueStats {
         QueueStats {
-            counts: MessageCounts {
-                visible,
-                in_flight: 1,
-                delayed: 2,
-            },
+            counts: MessageCounts { visible, in_flight: 1, delayed: 2 },
             oldest_sent: oldest_sent.map(Millis),
             expired: 3,
-            totals: Totals {
-                sent: 9,
-                received: 8,
-                deleted: 7,
-                expired: 2,
-            },
+            totals: Totals { sent: 9, received: 8, deleted: 7, expired: 2 },
         }
     }
 
@@ -240,28 +220,16 @@ mod tests {
     fn partitions_of_a_queue_are_put_together() {
         let a = "{account=\"0\",region=\"r\",queue=\"a\"}";
         let b = "{account=\"0\",region=\"r\",queue=\"b\"}";
-        assert_eq!(
-            some().lines(&QUEUE_VISIBLE),
-            [format!("{a} 11"), format!("{b} 0")]
-        );
-        assert_eq!(
-            some().lines(&QUEUE_IN_FLIGHT),
-            [format!("{a} 2"), format!("{b} 1")]
-        );
+        assert_eq!(some().lines(&QUEUE_VISIBLE), [format!("{a} 11"), format!("{b} 0")]);
+        assert_eq!(some().lines(&QUEUE_IN_FLIGHT), [format!("{a} 2"), format!("{b} 1")]);
         assert_eq!(some().lines(&MESSAGES_EXPIRED), ["9"]);
         assert_eq!(some().lines(&QUEUE_DELAYED), [format!("{a} 4"), format!("{b} 2")]);
-        assert_eq!(
-            some().lines(&QUEUE_OLDEST_AGE),
-            [format!("{a} 10.0"), format!("{b} 0.0")]
-        );
+        assert_eq!(some().lines(&QUEUE_OLDEST_AGE), [format!("{a} 10.0"), format!("{b} 0.0")]);
         assert_eq!(some().lines(&OLDEST_AGE), ["10.0"]);
         assert_eq!(some().lines(&MESSAGES)[0], "{state=\"visible\"} 11");
         let sent = some().lines(&QUEUE_SENT);
         assert_eq!(sent.len(), 3, "a line for each partition");
-        assert_eq!(
-            sent[1],
-            "{account=\"0\",region=\"r\",queue=\"a\",partition=\"2\"} 9"
-        );
+        assert_eq!(sent[1], "{account=\"0\",region=\"r\",queue=\"a\",partition=\"2\"} 9");
         assert!(some().lines(&QUEUE_RECEIVED)[0].ends_with(" 8"));
         assert!(some().lines(&QUEUE_DELETED)[0].ends_with(" 7"));
     }

@@ -30,10 +30,7 @@ pub(super) async fn get_queue_attributes(
     let queue = current_queue(context, &input.queue).await?;
     let mut counts = CountsReply::default();
     if input.wants_counts() {
-        for Partition {
-            group, replicas, ..
-        } in &queue.partitions
-        {
+        for Partition { group, replicas, .. } in &queue.partitions {
             let counted = context.backend.router.counts(*group, replicas).await;
             let counted = counted.ok_or_else(error::service_unavailable)?;
             counts.visible += counted.visible;
@@ -75,10 +72,7 @@ pub(super) async fn set_queue_attributes(
             CatalogAnswer::Rejected(rejection)
                 if rejection.reason() == RejectionReason::ResourceChanged => {}
             CatalogAnswer::Rejected(rejection) => {
-                return Err(rejections::of_attributes(
-                    &rejection,
-                    input.redrive_policy.as_deref(),
-                ));
+                return Err(rejections::of_attributes(&rejection, input.redrive_policy.as_deref()));
             }
             CatalogAnswer::Resource(_) => {
                 tell_partitions(context, &input.queue).await;

@@ -60,10 +60,7 @@ async fn settle(
     }
     holder.message = find(context, queue, &entry.deduplication_id, &holder).await?;
     if holder.message.is_none() {
-        let renewal = ClaimEntry {
-            renews: true,
-            ..entry.clone()
-        };
+        let renewal = ClaimEntry { renews: true, ..entry.clone() };
         holder.place = claim(context, &queue.partitions[0], vec![renewal]).await?[0].place;
     }
     Ok(holder)
@@ -93,11 +90,7 @@ async fn find(
     id: &str,
     holder: &Holder,
 ) -> Result<Option<SentEntry>> {
-    let entry = ClaimEntry {
-        deduplication_id: id.to_owned(),
-        place: holder.place,
-        renews: false,
-    };
+    let entry = ClaimEntry { deduplication_id: id.to_owned(), place: holder.place, renews: false };
     let mut found = claim(context, partition_of(queue, holder)?, vec![entry]).await?;
     Ok(found.pop().and_then(|holder| holder.message))
 }

@@ -29,9 +29,7 @@ pub(super) async fn seal(
     entries: &mut [SendEntry],
 ) -> Result<()> {
     let sealer = &context.backend.sealer;
-    let key = sealer
-        .key(queue.encryption.as_ref(), Some(&context.requester))
-        .await;
+    let key = sealer.key(queue.encryption.as_ref(), Some(&context.requester)).await;
     if let Some(key) = key.map_err(|error| KEY_ERRORS.of(&error))? {
         for entry in entries {
             entry.body = key.seal(&entry.body);
@@ -81,9 +79,7 @@ async fn undo(
     input: &receive_message::Input,
     withheld: Deliveries,
 ) {
-    let asked_ms = input
-        .visibility_timeout_seconds
-        .map(|seconds| u64::from(seconds) * 1000);
+    let asked_ms = input.visibility_timeout_seconds.map(|seconds| u64::from(seconds) * 1000);
     let timeout_ms = asked_ms.unwrap_or(queue.settings.visibility_timeout_ms);
     let mut by_partition: BTreeMap<GroupId, Vec<VisibilityEntry>> = BTreeMap::new();
     for (group, message) in withheld {
@@ -100,11 +96,7 @@ async fn undo(
     for (group, entries) in by_partition {
         let attempt = input.attempt_id.clone().unwrap_or_default();
         let undo = QueueOp::UndoReceive(UndoReceive { entries, attempt });
-        commands.extend(
-            queue
-                .of_group(group)
-                .map(|to| ask_partition(context, to, undo, None)),
-        );
+        commands.extend(queue.of_group(group).map(|to| ask_partition(context, to, undo, None)));
     }
     // If this fails, the receive counts like one whose reply was lost.
     join_all(commands).await;

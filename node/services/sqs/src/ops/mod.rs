@@ -96,10 +96,7 @@ async fn ask_partition(
 
 /// Encodes an operation as a partition command.
 fn encode_command(context: &Context<'_>, op: QueueOp) -> Bytes {
-    let command = QueueCommand {
-        invocation: context.invocation.clone(),
-        op: Some(op),
-    };
+    let command = QueueCommand { invocation: context.invocation.clone(), op: Some(op) };
     command.encode_to_vec().into()
 }
 
@@ -140,8 +137,5 @@ fn sequence_number(queue: &QueueView, group: GroupId, sequence: u64) -> Option<S
     let mut partitions = queue.partitions.iter();
     let place = partitions.position(|partition| partition.group == group)? as u128;
     let count = u128::from(sequence) * queue.partitions.len() as u128 + place;
-    queue
-        .settings
-        .fifo
-        .then(|| first_sequence_number(&queue.record).plus(count))
+    queue.settings.fifo.then(|| first_sequence_number(&queue.record).plus(count))
 }

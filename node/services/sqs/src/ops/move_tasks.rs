@@ -31,9 +31,7 @@ pub(super) async fn start_message_move_task(
     let task = perform(context, CatalogOp::StartMoveTask(command)).await?;
     let MessageId(id) = message_id(&task.id)?;
     let source = input.source;
-    Ok(start_message_move_task::Output {
-        task_handle: TaskHandle { id, source },
-    })
+    Ok(start_message_move_task::Output { task_handle: TaskHandle { id, source } })
 }
 
 pub(super) async fn cancel_message_move_task(
@@ -45,9 +43,7 @@ pub(super) async fn cancel_message_move_task(
         source: Some(key_of(&input.task.source.0)),
     };
     let task = perform(context, CatalogOp::CancelMoveTask(command)).await?;
-    Ok(cancel_message_move_task::Output {
-        approximate_number_of_messages_moved: task.moved(),
-    })
+    Ok(cancel_message_move_task::Output { approximate_number_of_messages_moved: task.moved() })
 }
 
 pub(super) async fn list_message_move_tasks(
@@ -63,9 +59,7 @@ pub(super) async fn list_message_move_tasks(
     });
     let tasks = tasks.ok_or_else(|| errors::resource_not_found("SourceArn"))?;
     let results = tasks.iter().map(|task| shown(task, &input));
-    Ok(list_message_move_tasks::Output {
-        results: results.collect::<Result<_>>()?,
-    })
+    Ok(list_message_move_tasks::Output { results: results.collect::<Result<_>>()? })
 }
 
 fn shown(task: &MoveTask, input: &list_message_move_tasks::Input) -> Result<Task> {
@@ -108,9 +102,5 @@ async fn perform(context: &Context<'_>, op: CatalogOp) -> Result<MoveTask> {
 }
 
 fn in_other_words(error: ApiError) -> ApiError {
-    if error.is(&QUEUE_DOES_NOT_EXIST) {
-        errors::resource_not_found("SourceArn")
-    } else {
-        error
-    }
+    if error.is(&QUEUE_DOES_NOT_EXIST) { errors::resource_not_found("SourceArn") } else { error }
 }

@@ -27,10 +27,7 @@ pub(super) async fn remove_permission(
     context: &Context<'_>,
     input: remove_permission::Input,
 ) -> Result<Done> {
-    let command = RemovePermission {
-        key: Some(key_of(&input.queue)),
-        label: input.label,
-    };
+    let command = RemovePermission { key: Some(key_of(&input.queue)), label: input.label };
     ask_catalog(context, CatalogOp::RemovePermission(command)).await?;
     Ok(Done {})
 }

@@ -43,17 +43,16 @@ pub(super) async fn create_queue(
         until_closed(context, &key_of(&queue)).await?;
     }
     match context.catalog_answer(CatalogOp::CreateResource(command)).await? {
-        CatalogAnswer::Rejected(rejection) => Err(rejections::of_attributes(
-            &rejection,
-            input.redrive_policy.as_deref(),
-        )),
+        CatalogAnswer::Rejected(rejection) => {
+            Err(rejections::of_attributes(&rejection, input.redrive_policy.as_deref()))
+        }
         // An existing queue has matching attributes at this point, but its tags may differ.
         CatalogAnswer::Resource(record) if !input.tags.is_empty() && record.tags != input.tags => {
             Err(errors::queue_has_other_tags())
         }
-        CatalogAnswer::Resource(_) => Ok(create_queue::Output {
-            queue_url: urls.of(&queue.account, queue.name.as_str()),
-        }),
+        CatalogAnswer::Resource(_) => {
+            Ok(create_queue::Output { queue_url: urls.of(&queue.account, queue.name.as_str()) })
+        }
         other => Err(unexpected_reply(&other)),
     }
 }
@@ -62,14 +61,8 @@ pub(super) async fn create_queue(
 async fn until_closed(context: &Context<'_>, key: &ResourceKey) -> Result<()> {
     let until = tokio::time::Instant::now() + context.backend.limits.timeout;
     context.catch_up().await?;
-    let is_closed = context
-        .backend
-        .catalog
-        .comes_true(until, |c| !c.is_closing(key))
-        .await;
-    is_closed
-        .then_some(())
-        .ok_or_else(api_wire::error::service_unavailable)
+    let is_closed = context.backend.catalog.comes_true(until, |c| !c.is_closing(key)).await;
+    is_closed.then_some(()).ok_or_else(api_wire::error::service_unavailable)
 }
 
 /// The number of partitions for a new queue.
@@ -80,11 +73,7 @@ fn partitions(context: &Context<'_>, settings: &QueueSettings) -> u32 {
     }
     let has_many = settings.deduplicate_by_group && settings.throughput_by_group;
     let nodes = || context.backend.catalog.read(|c| c.nodes().count() as u32);
-    if has_many {
-        wanted.fifo.unwrap_or_else(nodes)
-    } else {
-        1
-    }
+    if has_many { wanted.fifo.unwrap_or_else(nodes) } else { 1 }
 }
 
 pub(super) async fn delete_queue(

@@ -32,9 +32,7 @@ pub(super) async fn delete_message(
     };
     let queue = queue_of(context, &input.queue, iter::once(&handle)).await?;
     let partition = partition(&handle, &queue)?;
-    let op = QueueOp::Delete(Delete {
-        receipts: vec![receipt(&handle)],
-    });
+    let op = QueueOp::Delete(Delete { receipts: vec![receipt(&handle)] });
     let answer = ask_partition(context, partition, op, None).await?;
     single(&answer, &handle, 0).inspect(|_| note_deleted(context, &queue, 1))
 }
@@ -50,20 +48,11 @@ pub(super) async fn delete_message_batch(
     context: &Context<'_>,
     input: delete_message_batch::Input,
 ) -> Result<delete_message_batch::Output> {
-    batch(
-        context,
-        &input.queue,
-        input.entries,
-        |handle| (*handle, 0),
-        delete_command,
-    )
-    .await
+    batch(context, &input.queue, input.entries, |handle| (*handle, 0), delete_command).await
 }
 
 fn delete_command(handles: Vec<&ReceiptHandle>) -> QueueOp {
-    QueueOp::Delete(Delete {
-        receipts: handles.into_iter().map(receipt).collect(),
-    })
+    QueueOp::Delete(Delete { receipts: handles.into_iter().map(receipt).collect() })
 }
 
 pub(super) async fn change_message_visibility(
@@ -77,9 +66,7 @@ pub(super) async fn change_message_visibility(
     };
     let queue = queue_of(context, &input.queue, iter::once(&change.receipt)).await?;
     let partition = partition(&change.receipt, &queue)?;
-    let op = QueueOp::ChangeVisibility(ChangeVisibility {
-        entries: vec![entry(&change)],
-    });
+    let op = QueueOp::ChangeVisibility(ChangeVisibility { entries: vec![entry(&change)] });
     let answer = ask_partition(context, partition, op, None).await?;
     single(&answer, &change.receipt, change.visibility_timeout_seconds)
 }
@@ -107,10 +94,7 @@ fn change_command(changes: Vec<&Change>) -> QueueOp {
 
 /// Converts a handle to its partition-local receipt.
 pub(super) fn receipt(handle: &ReceiptHandle) -> Receipt {
-    Receipt {
-        sequence: handle.sequence,
-        delivery: handle.delivery,
-    }
+    Receipt { sequence: handle.sequence, delivery: handle.delivery }
 }
 
 /// Looks up the queue. Catches up with the catalog if a handle names an unknown partition, which

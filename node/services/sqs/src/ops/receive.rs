@@ -30,10 +30,7 @@ pub(super) async fn receive_message(
             input.visibility_timeout_seconds,
             queue.settings.visibility_timeout_ms,
         ),
-        receives_max: queue
-            .redrive
-            .as_ref()
-            .map_or(0, |(redrive, _)| redrive.receives_max),
+        receives_max: queue.redrive.as_ref().map_or(0, |(redrive, _)| redrive.receives_max),
         dead_letters: dead_letters(context, queue, partition),
         attempt: input.attempt_id.clone().unwrap_or_default(),
         again: false,
@@ -42,10 +39,8 @@ pub(super) async fn receive_message(
     };
     let wait = Duration::from_millis(seconds(input.wait_seconds, queue.settings.receive_wait_ms));
     let has_attempt = queue.settings.fifo && input.attempt_id.is_some();
-    let again = receive_from_partitions::Again {
-        call: context.may_be_retry(),
-        attempt: has_attempt,
-    };
+    let again =
+        receive_from_partitions::Again { call: context.may_be_retry(), attempt: has_attempt };
     let receiving = context.service.consumers.receiving(&queue, &context.requester);
     let taken =
         receive_from_partitions::take(context, &input.queue, queue, command, wait, again).await?;
@@ -62,17 +57,14 @@ pub(super) async fn receive_message(
             let deliveries = deliveries.into_iter();
             let delivered =
                 deliveries.map(|(group, message)| delivered(&taken.queue, group, message));
-            Ok(receive_message::Output::new(
-                delivered.collect::<Result<_>>()?,
-                &input.selection,
-            ))
+            Ok(receive_message::Output::new(delivered.collect::<Result<_>>()?, &input.selection))
         }
         Answer::Rejected(outcome) if outcome == i32::from(Outcome::TooManyInFlight) => {
             Err(errors::too_many_in_flight())
         }
-        Answer::Rejected(outcome) if outcome == i32::from(Outcome::AttemptNotRetryable) => Err(
-            errors::attempt_not_retryable(input.attempt_id.as_deref().unwrap_or_default()),
-        ),
+        Answer::Rejected(outcome) if outcome == i32::from(Outcome::AttemptNotRetryable) => {
+            Err(errors::attempt_not_retryable(input.attempt_id.as_deref().unwrap_or_default()))
+        }
         Answer::Rejected(outcome) => Err(unexpected_reply(&outcome)),
     }
 }
@@ -87,11 +79,7 @@ fn dead_letters(context: &Context<'_>, queue: &QueueView, partition: &Partition)
         return Vec::new();
     };
     if target.settings.fifo {
-        return target
-            .partitions
-            .iter()
-            .map(|partition| partition.group.0)
-            .collect();
+        return target.partitions.iter().map(|partition| partition.group.0).collect();
     }
     vec![target.partition(partition.group.0).group.0]
 }
@@ -115,11 +103,7 @@ fn delivered(
         attributes: attributes
             .message
             .into_iter()
-            .map(|a| MessageAttribute {
-                name: a.name,
-                data_type: a.data_type,
-                value: a.value,
-            })
+            .map(|a| MessageAttribute { name: a.name, data_type: a.data_type, value: a.value })
             .collect(),
         trace_header: Some(attributes.trace_header).filter(|header| !header.is_empty()),
         sender_id: attributes.sender_id,

@@ -167,10 +167,7 @@ async fn given_before(
     must_know: bool,
 ) -> Result<Option<Answer>> {
     let asked = queue.partitions.iter().map(async |partition| {
-        let again = Receive {
-            again: true,
-            ..command(partition)
-        };
+        let again = Receive { again: true, ..command(partition) };
         let answer =
             ask_partition(context, partition, QueueOp::Receive(again), Some(Duration::ZERO));
         (partition.group, answer.await)
@@ -184,11 +181,7 @@ async fn given_before(
             // An attempt whose messages would exceed the in-flight limit gets no messages at all.
             let is_full = outcome == i32::from(Outcome::TooManyInFlight);
             let nothing = Answer::Received(Vec::new());
-            return Ok(Some(if is_full {
-                nothing
-            } else {
-                Answer::Rejected(outcome)
-            }));
+            return Ok(Some(if is_full { nothing } else { Answer::Rejected(outcome) }));
         }
         if !given.deliveries.is_empty() {
             if queue.settings.fifo {
@@ -245,20 +238,13 @@ async fn wait_for_any(
     wait: Duration,
 ) -> Result<(usize, QueueAnswer)> {
     let begun = Instant::now();
-    let waiting = queue
-        .partitions
-        .iter()
-        .enumerate()
-        .map(async |(place, partition)| {
-            // A receive for zero messages only waits for a notification.
-            let only_tell = Receive {
-                max: 0,
-                ..command(partition)
-            };
-            let answer =
-                ask_partition(context, partition, QueueOp::Receive(only_tell), Some(wait)).await?;
-            Ok((place, answer))
-        });
+    let waiting = queue.partitions.iter().enumerate().map(async |(place, partition)| {
+        // A receive for zero messages only waits for a notification.
+        let only_tell = Receive { max: 0, ..command(partition) };
+        let answer =
+            ask_partition(context, partition, QueueOp::Receive(only_tell), Some(wait)).await?;
+        Ok((place, answer))
+    });
     let mut waiting: FuturesUnordered<_> = waiting.collect();
     let mut first = Err(error::service_unavailable());
     // Keep waiting for the others if one partition fails.
@@ -329,16 +315,9 @@ async fn gather<'a>(
         };
         is_first = false;
         let asked = shares.into_iter().map(async |(partition, max)| {
-            let receive = Receive {
-                max,
-                ..command(partition)
-            };
-            let answer = ask_partition(
-                context,
-                partition,
-                QueueOp::Receive(receive),
-                Some(Duration::ZERO),
-            );
+            let receive = Receive { max, ..command(partition) };
+            let answer =
+                ask_partition(context, partition, QueueOp::Receive(receive), Some(Duration::ZERO));
             (partition.group, answer.await)
         });
         for (group, answer) in join_all(asked).await {
@@ -368,10 +347,7 @@ async fn share_out<'a>(
         false => OTHERS_LIMIT,
     };
     let counted = left.iter().map(async |partition| {
-        let counts = context
-            .backend
-            .router
-            .counts(partition.group, &partition.replicas);
+        let counts = context.backend.router.counts(partition.group, &partition.replicas);
         tokio::time::timeout(limit, counts).await.ok().flatten()
     });
     let counted = join_all(counted).await;

@@ -76,16 +76,10 @@ pub(super) async fn send_message_batch(
         return Ok(output);
     }
     let added = put(context, &name, &queue, messages).await?;
-    record(
-        context,
-        &queue,
-        added.iter().zip(taken.iter().map(|(.., bytes)| *bytes)),
-    );
+    record(context, &queue, added.iter().zip(taken.iter().map(|(.., bytes)| *bytes)));
     for ((id, digests, _), added) in taken.into_iter().zip(added) {
         match added {
-            Ok(added) => output
-                .successful
-                .push(Sent::new(id, digests, added.id, added.sequence)),
+            Ok(added) => output.successful.push(Sent::new(id, digests, added.id, added.sequence)),
             Err(error) => output.failed.push(Failed::new(id, &error)),
         }
     }
@@ -252,11 +246,7 @@ fn entry(context: &Context<'_>, message: PreparedMessage) -> SendEntry {
         message: message
             .attributes
             .into_iter()
-            .map(|a| MessageAttribute {
-                name: a.name,
-                data_type: a.data_type,
-                value: a.value,
-            })
+            .map(|a| MessageAttribute { name: a.name, data_type: a.data_type, value: a.value })
             .collect(),
         trace_header: message.trace_header.unwrap_or_default(),
         sender_id: context.sender_id(),

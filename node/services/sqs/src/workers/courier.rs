@@ -127,24 +127,14 @@ impl Courier {
             .into_iter()
             .map(|message| incoming(message, &source, &self.internal.catalog, now))
             .collect();
-        let accept = Accept {
-            origin: origin.0,
-            messages,
-            ended_before: 0,
-        };
+        let accept = Accept { origin: origin.0, messages, ended_before: 0 };
         let returned = match self.internal.queue(target, QueueOp::Accept(accept)).await {
             Ok(()) => false,
             Err(RouteError::NoSuchGroup(_)) => true,
             Err(error) => return Err(error),
         };
-        let acknowledged = Acknowledge {
-            target: target.0,
-            up_to,
-            returned,
-        };
-        self.internal
-            .queue(origin, QueueOp::Acknowledge(acknowledged))
-            .await
+        let acknowledged = Acknowledge { target: target.0, up_to, returned };
+        self.internal.queue(origin, QueueOp::Acknowledge(acknowledged)).await
     }
 }
 
@@ -188,11 +178,7 @@ fn incoming(
         body: message.body,
         attributes: attributes.encode_to_vec().into(),
         sent_ms: message.sent_ms,
-        first_received_ms: if is_dead_letter {
-            message.first_received_ms
-        } else {
-            0
-        },
+        first_received_ms: if is_dead_letter { message.first_received_ms } else { 0 },
         group: message.group,
         deduplication_id,
         made_new: entry.task != 0,

@@ -55,18 +55,8 @@ impl Acks {
     /// The sending end and the response's body.
     pub(super) fn new() -> (Acks, ByteStream) {
         let (lines, mut receiver) = mpsc::channel(1);
-        let acks = Acks {
-            lines,
-            due: [Instant::now(); BURST_LINES],
-            timecode: None,
-            number: None,
-        };
-        (
-            acks,
-            stream::poll_fn(move |context| receiver.poll_recv(context))
-                .map(Ok)
-                .boxed(),
-        )
+        let acks = Acks { lines, due: [Instant::now(); BURST_LINES], timecode: None, number: None };
+        (acks, stream::poll_fn(move |context| receiver.poll_recv(context)).map(Ok).boxed())
     }
 
     /// Waits while the producer does not read. The edge disconnects it after a timeout.
@@ -82,10 +72,7 @@ impl Acks {
             Ack::Received => of_fragment("RECEIVED", None),
             Ack::Persisted => of_fragment("PERSISTED", None),
             Ack::Error(failure) => of_fragment("ERROR", Some(failure)),
-            Ack::Idle => Line {
-                event_type: "IDLE",
-                ..Line::default()
-            },
+            Ack::Idle => Line { event_type: "IDLE", ..Line::default() },
         };
         let line = serde_json::to_string(&line).expect("strings and numbers are JSON") + "\n";
         if self.due[0] > Instant::now() {
@@ -168,10 +155,7 @@ mod tests {
                 acks.send(Ack::Persisted).await;
             }
         });
-        let lines: Vec<_> = lines
-            .map(|line| (Instant::now(), line.unwrap().len()))
-            .collect()
-            .await;
+        let lines: Vec<_> = lines.map(|line| (Instant::now(), line.unwrap().len())).collect().await;
         assert_eq!(lines.len(), 30);
         for burst in lines.chunk_by(|a, b| a.0 == b.0) {
             assert!(burst.iter().map(|(_, bytes)| bytes).sum::<usize>() < 512);

@@ -58,10 +58,7 @@ impl Connections {
             return Err(ApiError::new(&specs::CONNECTION_LIMIT_EXCEEDED, message));
         }
         *open.entry(arn.to_owned()).or_default() += 1;
-        Ok(Connection {
-            arn: arn.to_owned(),
-            counts: self.counts.clone(),
-        })
+        Ok(Connection { arn: arn.to_owned(), counts: self.counts.clone() })
     }
 
     pub(crate) fn collect(&self, page: &mut Page) {

@@ -25,16 +25,9 @@ use input::Input;
 use session::Session;
 
 /// AWS's models do not have this operation.
-static PUT_MEDIA: OperationSpec = OperationSpec {
-    name: "PutMedia",
-    on_resource: false,
-    has_result: true,
-    members: &[],
-};
-const FRAMING: Framing = Framing {
-    codec: Codec::RestJson,
-    service: &SERVICE,
-};
+static PUT_MEDIA: OperationSpec =
+    OperationSpec { name: "PutMedia", on_resource: false, has_result: true, members: &[] };
+const FRAMING: Framing = Framing { codec: Codec::RestJson, service: &SERVICE };
 
 /// Whether a request is a call to `PutMedia`.
 pub(crate) fn claims(head: &Parts) -> bool {
@@ -52,13 +45,8 @@ async fn start(video: &Video, arrival: &Arrival<'_>) -> Result<Response<Body>> {
     let call = Call::streamed(Operation(&PUT_MEDIA), caller, FRAMING, &head.headers);
     let verify = |secret: &str, now_ms| verify(head, secret, now_ms);
     let mut request = arrival.authenticate(call, head, &verify).await?;
-    let named = (
-        header(head, "x-amzn-stream-name"),
-        header(head, "x-amzn-stream-arn"),
-    );
-    request
-        .check_permissions(&|request| permissions::on_stream(request, &named))
-        .await?;
+    let named = (header(head, "x-amzn-stream-name"), header(head, "x-amzn-stream-arn"));
+    request.check_permissions(&|request| permissions::on_stream(request, &named)).await?;
 
     let backend = request.backend;
     // An old view could send the whole request to a deleted stream of the same name.
@@ -68,14 +56,7 @@ async fn start(video: &Video, arrival: &Arrival<'_>) -> Result<Response<Body>> {
     let store = Store::new(backend, &stream, Some(request.requester.clone()));
     store.check_key().await?;
     let (acks, lines) = Acks::new();
-    let session = Session {
-        backend: backend.clone(),
-        stream,
-        store,
-        origin_ms,
-        acks,
-        connection,
-    };
+    let session = Session { backend: backend.clone(), stream, store, origin_ms, acks, connection };
     arrival.keep_reading(Box::new(|body, stopping| {
         Box::pin(session.run(Input::new(body, Box::pin(stopping.cancelled_owned()))))
     }));
@@ -106,9 +87,7 @@ fn origin_ms(head: &Parts, now_ms: u64) -> Result<u64> {
         (Some("RELATIVE"), Some(start)) => start.map(Timestamp::as_millis).ok_or_else(|| {
             errors::invalid("x-amzn-producer-start-timestamp must be seconds since 1970.")
         }),
-        _ => Err(errors::invalid(
-            "x-amzn-fragment-timecode-type must be ABSOLUTE or RELATIVE.",
-        )),
+        _ => Err(errors::invalid("x-amzn-fragment-timecode-type must be ABSOLUTE or RELATIVE.")),
     }
 }
 

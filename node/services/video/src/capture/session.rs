@@ -135,8 +135,6 @@ impl Session {
     }
 
     fn meter(&self, record: impl FnOnce(&mut Events)) {
-        self.backend
-            .meters
-            .record(self.stream.record.key.as_ref(), record);
+        self.backend.meters.record(self.stream.record.key.as_ref(), record);
     }
 }

@@ -51,10 +51,7 @@ impl<'a> Ffmpeg<'a> {
         };
         let quality = input.format_config.iter().flatten().next();
         let quality: u32 = quality.map_or(80, |(_, text)| text.parse().unwrap_or(0));
-        ensure!(
-            (1..=100).contains(&quality),
-            "JPEGQuality must be between 1 and 100."
-        );
+        ensure!((1..=100).contains(&quality), "JPEGQuality must be between 1 and 100.");
         let quantizer = 1 + (100 - quality) * 30 / 99;
         let encoder = match input.format {
             Format::Jpeg => format!("-c:v mjpeg -pix_fmt yuvj420p -qmin 1 -q:v {quantizer}"),
@@ -66,11 +63,7 @@ impl<'a> Ffmpeg<'a> {
                  `millrace dev` looks for it on the PATH.",
             )
         })?;
-        Ok(Ffmpeg {
-            program,
-            scale,
-            encoder,
-        })
+        Ok(Ffmpeg { program, scale, encoder })
     }
 
     /// The image that is shown at each of the rising times, or `None` if it cannot be decoded.
@@ -108,10 +101,7 @@ impl<'a> Ffmpeg<'a> {
             let answered = wanted.partition_point(|timecode| Some(timecode) <= found.keys().last());
             wanted.truncate(answered.max(1));
         }
-        Ok(wanted
-            .iter()
-            .map(|timecode| found.get(timecode).cloned())
-            .collect())
+        Ok(wanted.iter().map(|timecode| found.get(timecode).cloned()).collect())
     }
 
     fn spawn(&self, timecodes: &[u64]) -> io::Result<Child> {
@@ -136,10 +126,7 @@ impl<'a> Ffmpeg<'a> {
 #[cfg(target_os = "linux")]
 fn restrict(child: &Child) -> io::Result<()> {
     use rustix::process::{Pid, Resource, Rlimit, getrlimit, prlimit};
-    let pid = child
-        .id()
-        .and_then(|id| Pid::from_raw(id as i32))
-        .ok_or(io::ErrorKind::NotFound)?;
+    let pid = child.id().and_then(|id| Pid::from_raw(id as i32)).ok_or(io::ErrorKind::NotFound)?;
     for (resource, limit) in [
         (Resource::Data, 1 << 30),
         (Resource::Cpu, 2 * TIMEOUT.as_secs()),
@@ -147,14 +134,7 @@ fn restrict(child: &Child) -> io::Result<()> {
         (Resource::Core, 0),
     ] {
         let maximum = Some(getrlimit(resource).maximum.unwrap_or(u64::MAX).min(limit));
-        prlimit(
-            Some(pid),
-            resource,
-            Rlimit {
-                current: maximum,
-                maximum,
-            },
-        )?;
+        prlimit(Some(pid), resource, Rlimit { current: maximum, maximum })?;
     }
     Ok(())
 }
@@ -169,16 +149,10 @@ async fn exchange(
 ) -> Option<()> {
     let (mut stdin, stdout) = child.stdin.take().zip(child.stdout.take())?;
     let send = async move {
-        stdin
-            .write_all(&write::header(std::slice::from_ref(track)))
-            .await?;
+        stdin.write_all(&write::header(std::slice::from_ref(track))).await?;
         for (frame, timecode) in frames.iter().zip(timecodes) {
-            let block = write::Block {
-                track: 1,
-                offset: 0,
-                is_key: frame.is_key,
-                data: &frame.data,
-            };
+            let block =
+                write::Block { track: 1, offset: 0, is_key: frame.is_key, data: &frame.data };
             stdin.write_all(&write::cluster(*timecode, &[block])).await?;
         }
         io::Result::Ok(())

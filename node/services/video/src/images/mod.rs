@@ -48,26 +48,15 @@ pub(crate) async fn get_images(
     }
     let (start, end) = (input.start_timestamp.as_millis(), input.end_timestamp.as_millis());
     ensure!(start <= end, "EndTimestamp must not be before StartTimestamp.");
-    ensure!(
-        end - start <= 300_000,
-        "The time range must be at most 300 seconds."
-    );
+    ensure!(end - start <= 300_000, "The time range must be at most 300 seconds.");
     let interval = input.sampling_interval.unwrap_or(3000);
-    ensure!(
-        interval >= 200,
-        "SamplingInterval must be at least 200 milliseconds."
-    );
+    ensure!(interval >= 200, "SamplingInterval must be at least 200 milliseconds.");
     let stream = streams::find(context, &input).await?;
     stream.check_retention()?;
     let ffmpeg = Ffmpeg::new(context.service.config.ffmpeg.as_deref(), &input)?;
-    let [from] = input
-        .next_token
-        .as_ref()
-        .map_or(Ok([start]), |text| parse_token(&stream, text))?;
-    ensure!(
-        (start..=end).contains(&from),
-        "The NextToken is not valid for this request."
-    );
+    let [from] =
+        input.next_token.as_ref().map_or(Ok([start]), |text| parse_token(&stream, text))?;
+    ensure!((start..=end).contains(&from), "The NextToken is not valid for this request.");
     let times: Vec<u64> = (from..=end).step_by(interval as usize).collect();
     let origin = match input.image_selector_type {
         ImageSelectorType::ServerTimestamp => Origin::Server,
@@ -77,10 +66,7 @@ pub(crate) async fn get_images(
     let permit = timeout(QUEUE_TIMEOUT, context.service.decoders.acquire()).await;
     let _permit = permit.map_err(|_| errors::throttled())?;
     let (store, mut samples) = (store_of(context, &stream), Vec::new());
-    for time in times
-        .iter()
-        .take(input.max_results.unwrap_or(PAGE_MAX).min(PAGE_MAX) as usize)
-    {
+    for time in times.iter().take(input.max_results.unwrap_or(PAGE_MAX).min(PAGE_MAX) as usize) {
         samples.push(locate(&store, origin, *time).await?);
     }
     let images = page(&store, &ffmpeg, &samples).await?;
@@ -90,10 +76,7 @@ pub(crate) async fn get_images(
         error: image.as_ref().err().copied(),
         image_content: image.ok(),
     });
-    Ok(GetImagesOutput {
-        images: Some(images.collect()),
-        next_token,
-    })
+    Ok(GetImagesOutput { images: Some(images.collect()), next_token })
 }
 
 /// A moment in a fragment.
@@ -113,10 +96,7 @@ async fn locate(store: &Store, origin: Origin, time: u64) -> Result<Option<Sampl
         return Ok(None);
     }
     let offset_ns = (time - origin.start_of(&fragment)) as i64 * 1_000_000;
-    Ok(Some(Sample {
-        fragment,
-        offset_ns,
-    }))
+    Ok(Some(Sample { fragment, offset_ns }))
 }
 
 /// The images of the first samples, in Base64. There is at least one.
@@ -204,17 +184,12 @@ async fn decodable(
             all.splice(..0, more);
         }
     }
-    let start = all
-        .iter()
-        .rposition(is_start)
-        .or_else(|| all.iter().position(|frame| frame.is_key));
+    let start =
+        all.iter().rposition(is_start).or_else(|| all.iter().position(|frame| frame.is_key));
     // B-frames that are shown near the end may be stored in the next fragment.
     let near_end_ns = (fragment.duration_ms as i64 - GAP_MS_MAX as i64) * 1_000_000;
     if offsets_ns.last() >= Some(&near_end_ns)
-        && let Some(next) = store
-            .first(Select::ALL.numbers(fragment.number + 1..), 1)
-            .await?
-            .pop()
+        && let Some(next) = store.first(Select::ALL.numbers(fragment.number + 1..), 1).await?.pop()
         && next.breaks == fragment.breaks
         && next.bytes <= EARLIER_BYTES_MAX
     {

@@ -91,16 +91,10 @@ impl Worker for Courier {
                 count
             }
         };
-        if group
-            .propose(VideoCommand::encoded(VideoOp::Notified(last)))
-            .await
-            .is_err()
-        {
+        if group.propose(VideoCommand::encoded(VideoOp::Notified(last))).await.is_err() {
             return Some(BLOCKED_PAUSE);
         }
-        self.outcomes
-            .published
-            .fetch_add((count - dropped) as u64, Ordering::Relaxed);
+        self.outcomes.published.fetch_add((count - dropped) as u64, Ordering::Relaxed);
         self.outcomes.dropped.fetch_add(dropped as u64, Ordering::Relaxed);
         Some(Duration::ZERO)
     }
@@ -123,14 +117,7 @@ impl Courier {
         let stream = stream.ok_or(TransferError::Missing)?;
         let topic = stream.topic().ok_or(TransferError::Missing)?;
         let (mut opener, mut messages) = (backend.sealer.opener(None, None), Vec::new());
-        for (
-            number,
-            Notification {
-                fragment,
-                mut details,
-            },
-        ) in batch
-        {
+        for (number, Notification { fragment, mut details }) in batch {
             opener.open_text(&mut details).await?;
             let message = Message {
                 stream_arn: &stream.arn,
@@ -141,11 +128,7 @@ impl Courier {
                 notification_payload: serde_json::from_slice(&details).unwrap_or_default(),
             };
             let body = serde_json::to_vec(&message).unwrap_or_default().into();
-            messages.push(Numbered {
-                number,
-                body,
-                trace: String::new(),
-            });
+            messages.push(Numbered { number, body, trace: String::new() });
         }
         super::publish(backend, &stream, topic, &messages).await
     }
@@ -153,12 +136,7 @@ impl Courier {
 
 fn waiting(group: &Group, limit: usize) -> Vec<(u64, Notification)> {
     group.replica().read(|machine| {
-        let all = machine
-            .as_video()
-            .into_iter()
-            .flat_map(|video| video.notifications());
-        all.take(limit)
-            .map(|(number, one)| (number, one.clone()))
-            .collect()
+        let all = machine.as_video().into_iter().flat_map(|video| video.notifications());
+        all.take(limit).map(|(number, one)| (number, one.clone())).collect()
     })
 }

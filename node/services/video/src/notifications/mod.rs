@@ -37,9 +37,7 @@ pub(crate) fn payload(stream: &VideoStream, tags: &[(String, String)]) -> Option
             && name.len() <= NAME_BYTES_MAX
             && value.len() <= VALUE_BYTES_MAX
     });
-    serde_json::to_vec(&BTreeMap::from_iter(custom.cloned()))
-        .ok()
-        .map(Bytes::from)
+    serde_json::to_vec(&BTreeMap::from_iter(custom.cloned())).ok().map(Bytes::from)
 }
 
 pub(crate) async fn update_notification_configuration(
@@ -83,9 +81,7 @@ pub(crate) async fn describe_notification_configuration(
             },
             destination_config: NotificationDestinationConfig { uri },
         });
-    Ok(DescribeNotificationConfigurationOutput {
-        notification_configuration,
-    })
+    Ok(DescribeNotificationConfigurationOutput { notification_configuration })
 }
 
 /// Publishes as the service, and returns how many messages the topic rejected. Without messages it

@@ -47,13 +47,10 @@ pub(crate) async fn get_clip(context: &Context<'_>, input: GetClipInput) -> Resu
         store,
     };
     let content = source.clip(fragments).await?;
-    context
-        .backend
-        .meters
-        .record(stream.record.key.as_ref(), |events| {
-            events.add(VIDEO.count("GetClip.Requests"), 1);
-            events.add(VIDEO.bytes("GetClip.OutgoingBytes"), content.bytes as u64);
-        });
+    context.backend.meters.record(stream.record.key.as_ref(), |events| {
+        events.add(VIDEO.count("GetClip.Requests"), 1);
+        events.add(VIDEO.bytes("GetClip.OutgoingBytes"), content.bytes as u64);
+    });
     let mut reply = Streamed::raw(context, "video/mp4", media::holding(content.pieces, slot));
     reply.0.headers_mut().insert(CONTENT_LENGTH, content.bytes.into());
     Ok(reply)

@@ -26,10 +26,7 @@ pub(super) fn manifest(
     let first = session.sequence_number(&window.fragments[0]);
     for (number, track) in (1..).zip(tracks) {
         let (kind, size) = match track.is_video() {
-            true => (
-                "video",
-                format!(" width=\"{}\" height=\"{}\"", track.width, track.height),
-            ),
+            true => ("video", format!(" width=\"{}\" height=\"{}\"", track.width, track.height)),
             false => ("audio", String::new()),
         };
         let query = format!("SessionToken={token}&amp;TrackNumber={number}");

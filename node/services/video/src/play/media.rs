@@ -57,10 +57,7 @@ impl Media {
 
     /// The data of some of its frames.
     pub(super) fn send(self, frames: Vec<Frame>) -> ByteStream {
-        holding(
-            stream::iter(frames).map(|frame| Ok(frame.data)).boxed(),
-            self.bytes,
-        )
+        holding(stream::iter(frames).map(|frame| Ok(frame.data)).boxed(), self.bytes)
     }
 }
 
@@ -73,17 +70,11 @@ pub(super) struct Content {
 impl Content {
     pub(super) fn new(head: impl Into<Bytes>) -> Content {
         let head: Bytes = head.into();
-        Content {
-            bytes: head.len(),
-            pieces: stream::iter([Ok(head)]).boxed(),
-        }
+        Content { bytes: head.len(), pieces: stream::iter([Ok(head)]).boxed() }
     }
 
     pub(super) fn followed_by(self, bytes: usize, pieces: ByteStream) -> Content {
-        Content {
-            bytes: self.bytes + bytes,
-            pieces: self.pieces.chain(pieces).boxed(),
-        }
+        Content { bytes: self.bytes + bytes, pieces: self.pieces.chain(pieces).boxed() }
     }
 }
 
@@ -96,9 +87,7 @@ pub(super) fn holding(pieces: ByteStream, held: impl Send + Sync + 'static) -> B
         }
     }
     let held = Arc::new(held);
-    pieces
-        .map(move |piece| Ok(Bytes::from_owner(Piece(piece?, held.clone()))))
-        .boxed()
+    pieces.map(move |piece| Ok(Bytes::from_owner(Piece(piece?, held.clone())))).boxed()
 }
 
 /// The fragment's video track, and then perhaps its audio track.
@@ -121,7 +110,5 @@ pub(super) fn placement(fragment: &Fragment, origin_ms: u64) -> Placement {
 
 /// The time from this fragment to the next one on the stream's timeline.
 pub(super) fn span_ms(fragment: &Fragment) -> u64 {
-    (fragment.timeline_ms + fragment.duration_ms)
-        .saturating_sub(fragment.elapsed_ms)
-        .max(1)
+    (fragment.timeline_ms + fragment.duration_ms).saturating_sub(fragment.elapsed_ms).max(1)
 }

@@ -46,10 +46,7 @@ impl Default for Slots {
 }
 
 fn take(slots: &Arc<Semaphore>, count: u32) -> Result<OwnedSemaphorePermit> {
-    slots
-        .clone()
-        .try_acquire_many_owned(count)
-        .map_err(|_| errors::throttled())
+    slots.clone().try_acquire_many_owned(count).map_err(|_| errors::throttled())
 }
 
 pub(crate) fn unplayable(error: Unplayable) -> ApiError {

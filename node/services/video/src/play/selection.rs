@@ -31,46 +31,24 @@ impl Selection {
             end_ms.is_none_or(|end_ms| start_ms < end_ms && end_ms - start_ms <= RANGE_MS_MAX),
             "EndTimestamp must be later than StartTimestamp, by at most 24 hours."
         );
-        Ok(Selection {
-            by_producer,
-            start_ms,
-            end_ms,
-        })
+        Ok(Selection { by_producer, start_ms, end_ms })
     }
 
     pub(super) fn time_ms(&self, fragment: &Fragment) -> u64 {
-        if self.by_producer {
-            fragment.producer_ms
-        } else {
-            fragment.server_ms
-        }
+        if self.by_producer { fragment.producer_ms } else { fragment.server_ms }
     }
 
     /// The oldest fragment in the range and its successors, up to [`Selection::end`].
     pub(super) async fn oldest(&self, store: &Store, limit: usize) -> Result<Vec<Fragment>> {
         let times = self.start_ms..self.end_ms.map_or(u64::MAX, |end_ms| end_ms + 1);
-        let first = store
-            .first(self.select(times), 1)
-            .await?
-            .pop()
-            .ok_or_else(no_fragments)?;
-        let end = self
-            .starting_at(&first)
-            .end(store, first.position, first.breaks)
-            .await?;
-        let fragments = store
-            .first(Select::ALL.positions(first.position..end), limit)
-            .await?;
-        (!fragments.is_empty())
-            .then_some(fragments)
-            .ok_or_else(no_fragments)
+        let first = store.first(self.select(times), 1).await?.pop().ok_or_else(no_fragments)?;
+        let end = self.starting_at(&first).end(store, first.position, first.breaks).await?;
+        let fragments = store.first(Select::ALL.positions(first.position..end), limit).await?;
+        (!fragments.is_empty()).then_some(fragments).ok_or_else(no_fragments)
     }
 
     pub(super) fn starting_at(self, first: &Fragment) -> Selection {
-        Selection {
-            start_ms: self.time_ms(first),
-            ..self
-        }
+        Selection { start_ms: self.time_ms(first), ..self }
     }
 
     /// The first position after `first` that is past the range, or where a break has returned the
@@ -86,11 +64,7 @@ impl Selection {
         if let Some(end_ms) = self.end_ms {
             ends.extend(store.first(after(end_ms + 1..u64::MAX), 1).await?);
         }
-        Ok(ends
-            .iter()
-            .map(|fragment| fragment.position)
-            .min()
-            .unwrap_or(u64::MAX))
+        Ok(ends.iter().map(|fragment| fragment.position).min().unwrap_or(u64::MAX))
     }
 
     fn select(&self, times: Range<u64>) -> Select {

@@ -87,9 +87,7 @@ pub(crate) async fn serve(video: &Video, arrival: &Arrival<'_>) -> Response<Body
             .header("x-amzn-errortype", error.spec().shape)
             .extension(error.spec())
             .body(Body::Whole(
-                serde_json::json!({ "Message": error.message() })
-                    .to_string()
-                    .into(),
+                serde_json::json!({ "Message": error.message() }).to_string().into(),
             )),
     };
     response.expect("the status and the headers are valid")
@@ -123,21 +121,12 @@ async fn answer(video: &Video, arrival: &Arrival<'_>) -> Result<(&'static str, C
     let stream = streams::by_arn(backend, &session.stream_arn).await?;
     stream.check_retention()?;
     let store = Store::new(backend, &stream, None);
-    let viewer = Viewer {
-        query,
-        token,
-        session,
-        store,
-        now_ms,
-    };
+    let viewer = Viewer { query, token, session, store, now_ms };
     let mut content = viewer.content(file).await?;
     backend.meters.record(stream.record.key.as_ref(), |events| {
         events.add(VIDEO.count(metric), 1);
         if matches!(file, File::MediaSegment) {
-            events.add(
-                VIDEO.bytes("GetMP4MediaFragment.OutgoingBytes"),
-                content.bytes as u64,
-            );
+            events.add(VIDEO.bytes("GetMP4MediaFragment.OutgoingBytes"), content.bytes as u64);
         }
     });
     content.pieces = media::holding(content.pieces, slots);
@@ -149,11 +138,7 @@ async fn key(backend: &Backend) -> Result<hmac::Key> {
         return Ok(key);
     }
     // Another node may just have created the secret.
-    backend
-        .catalog
-        .catch_up(backend.limits.timeout)
-        .await
-        .map_err(|_| service_unavailable())?;
+    backend.catalog.catch_up(backend.limits.timeout).await.map_err(|_| service_unavailable())?;
     node_iam::signing_key(backend, KEY_PURPOSE).ok_or_else(invalid_token)
 }
 
@@ -224,19 +209,12 @@ impl Viewer<'_> {
     }
 
     async fn track_for(&self, fragment: &Fragment) -> Result<Track> {
-        let track = self
-            .tracks_for(fragment)
-            .await?
-            .into_iter()
-            .nth(self.track_number()? - 1);
+        let track = self.tracks_for(fragment).await?.into_iter().nth(self.track_number()? - 1);
         track.ok_or_else(|| not_found("The fragment has no such track."))
     }
 
     fn track_number(&self) -> Result<usize> {
-        let number = self
-            .query
-            .number("TrackNumber")?
-            .filter(|number| (1..=2).contains(number));
+        let number = self.query.number("TrackNumber")?.filter(|number| (1..=2).contains(number));
         number.ok_or_else(|| invalid("TrackNumber must be 1 or 2."))
     }
 }
@@ -246,9 +224,7 @@ struct Query<'a>(&'a str);
 
 impl<'a> Query<'a> {
     fn text(&self, name: &str) -> Option<&'a str> {
-        self.0
-            .split('&')
-            .find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
+        self.0.split('&').find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
     }
 
     fn number<T: FromStr>(&self, name: &str) -> Result<Option<T>> {

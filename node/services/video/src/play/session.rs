@@ -123,11 +123,7 @@ impl Session {
         let from = |position: u64| Select::ALL.positions(position..);
         let (mut low, mut high) = (self.first_position, self.first_position);
         if run > 0 {
-            high = store
-                .last(Select::ALL, 1)
-                .await?
-                .pop()
-                .map_or(low, |last| last.position);
+            high = store.last(Select::ALL, 1).await?.pop().map_or(low, |last| last.position);
         }
         while low < high {
             let middle = low.midpoint(high);
@@ -137,9 +133,7 @@ impl Session {
             }
         }
         let found = self.fragment(store, from(low)).await?;
-        (self.run(&found) == run)
-            .then_some(found)
-            .ok_or_else(no_fragments)
+        (self.run(&found) == run).then_some(found).ok_or_else(no_fragments)
     }
 
     pub(super) async fn window(&self, store: &Store, now_ms: u64) -> Result<Window> {
@@ -165,10 +159,7 @@ impl Session {
         let is_over = self.selection.end_ms.is_some_and(is_past);
         let is_final = next == end
             || is_over && store.first(Select::ALL.positions(next..), 1).await?.is_empty();
-        Ok(Window {
-            fragments,
-            is_final,
-        })
+        Ok(Window { fragments, is_final })
     }
 
     /// The first fragment of `select`, if it belongs to the session.
@@ -176,9 +167,7 @@ impl Session {
         let found = store.first(select, 1).await?.pop();
         // The end is read last, because it may appear in between.
         let positions = self.first_position..self.end(store).await?;
-        found
-            .filter(|fragment| positions.contains(&fragment.position))
-            .ok_or_else(no_fragments)
+        found.filter(|fragment| positions.contains(&fragment.position)).ok_or_else(no_fragments)
     }
 
     /// The position after the session's last fragment, or `u64::MAX` while that is open.
@@ -203,11 +192,7 @@ mod tests {
     #[test]
     fn a_token_expires_and_belongs_to_one_cluster() {
         let [key, other] = [b"a", b"b"].map(|secret| hmac::Key::new(hmac::HMAC_SHA256, secret));
-        let token = Session {
-            expires_ms: 500,
-            ..Session::default()
-        }
-        .sign(&key);
+        let token = Session { expires_ms: 500, ..Session::default() }.sign(&key);
         assert!(Session::verify(&token, &key, 499).is_ok());
         assert!(Session::verify(&token, &key, 500).unwrap_err().is(&FORBIDDEN));
         assert!(Session::verify(&token, &other, 499).unwrap_err().is(&FORBIDDEN));

@@ -53,9 +53,7 @@ pub(crate) async fn get_hls_streaming_session_url(
         Some(HlsDiscontinuityMode::OnDiscontinuity) => Discontinuities::AtBreaks,
     });
     let url = url(context, "hls/v1/getHLSMasterPlaylist.m3u8", &session).await?;
-    Ok(GetHlsStreamingSessionUrlOutput {
-        hls_streaming_session_url: Some(url),
-    })
+    Ok(GetHlsStreamingSessionUrlOutput { hls_streaming_session_url: Some(url) })
 }
 
 pub(crate) async fn get_dash_streaming_session_url(
@@ -85,9 +83,7 @@ pub(crate) async fn get_dash_streaming_session_url(
         ..options.start_session(context, &input).await?
     };
     let url = url(context, "dash/v1/getDASHManifest.mpd", &session).await?;
-    Ok(GetDashStreamingSessionUrlOutput {
-        dash_streaming_session_url: Some(url),
-    })
+    Ok(GetDashStreamingSessionUrlOutput { dash_streaming_session_url: Some(url) })
 }
 
 /// The options that HLS and DASH share.
@@ -116,20 +112,10 @@ impl Options {
         }) as usize;
         let mut fragments = match self.mode {
             Mode::Live => store.last(Select::ALL, limit).await?,
-            Mode::LiveReplay => {
-                selection
-                    .oldest(&store, limit.min(FIRST_REPLAY_FRAGMENTS))
-                    .await?
-            }
+            Mode::LiveReplay => selection.oldest(&store, limit.min(FIRST_REPLAY_FRAGMENTS)).await?,
             Mode::OnDemand => selection.oldest(&store, limit).await?,
         };
-        let now_ms = context
-            .backend
-            .env
-            .clock
-            .stamp()
-            .ok_or_else(service_unavailable)?
-            .0;
+        let now_ms = context.backend.env.clock.stamp().ok_or_else(service_unavailable)?.0;
         let last = fragments.last().cloned().ok_or_else(no_fragments)?;
         if self.mode == Mode::Live {
             if last.server_ms + last.duration_ms + LATE_MS_MAX < now_ms {
@@ -152,11 +138,7 @@ impl Options {
             expires_ms: now_ms + u64::from(self.seconds.unwrap_or(DEFAULT_SECONDS)) * 1_000,
             mode: self.mode.into(),
             selection: selection.starting_at(first),
-            fragments_max: if self.mode == Mode::OnDemand {
-                fragments.len()
-            } else {
-                limit
-            } as u32,
+            fragments_max: if self.mode == Mode::OnDemand { fragments.len() } else { limit } as u32,
             first_position: first.position,
             first_breaks: first.breaks,
             origin_ms: first.elapsed_ms,
@@ -186,19 +168,12 @@ fn first_key(fragments: &[Fragment]) -> Option<usize> {
     let is_early = |fragment: &&Fragment| {
         fragment.breaks == first.breaks && fragment.elapsed_ms <= first.elapsed_ms + SKIPPED_MS_MAX
     };
-    fragments
-        .iter()
-        .take_while(is_early)
-        .position(|fragment| fragment.starts_with_key)
+    fragments.iter().take_while(is_early).position(|fragment| fragment.starts_with_key)
 }
 
 async fn url(context: &Context<'_>, path: &str, session: &Session) -> Result<String> {
     node_iam::prepare_sessions(context).await?;
     let key =
         node_iam::signing_key(context.backend, KEY_PURPOSE).ok_or_else(service_unavailable)?;
-    Ok(format!(
-        "{}/{path}?SessionToken={}",
-        streams::endpoint(context)?,
-        session.sign(&key)
-    ))
+    Ok(format!("{}/{path}?SessionToken={}", streams::endpoint(context)?, session.sign(&key)))
 }

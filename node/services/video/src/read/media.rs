@@ -94,10 +94,7 @@ async fn start(store: &Store, selector: StartSelector, newest: &Fragment) -> Res
         ServerTimestamp => Origin::Server,
         ProducerTimestamp => Origin::Producer,
     };
-    let time = selector
-        .start_timestamp
-        .ok_or_else(|| missing("StartTimestamp"))?
-        .as_millis();
+    let time = selector.start_timestamp.ok_or_else(|| missing("StartTimestamp"))?.as_millis();
     if let Some(holder) = origin.newest_at(store, time).await?
         && time < origin.end_of(&holder)
     {
@@ -148,17 +145,11 @@ impl Follower {
             self.reader.record(|events| {
                 events.add(VIDEO.count("GetMedia.OutgoingFragments"), 1);
                 events.add(VIDEO.bytes("GetMedia.OutgoingBytes"), fragment.bytes);
-                events.add(
-                    VIDEO.metric("GetMedia.MillisBehindNow", "Milliseconds"),
-                    behind_ms,
-                );
+                events.add(VIDEO.metric("GetMedia.MillisBehindNow", "Milliseconds"), behind_ms);
             });
             let tags = write::tags(&[
                 ("AWS_KINESISVIDEO_MILLIS_BEHIND_NOW", &behind_ms.to_string()),
-                (
-                    "AWS_KINESISVIDEO_CONTINUATION_TOKEN",
-                    &format_number(fragment.number),
-                ),
+                ("AWS_KINESISVIDEO_CONTINUATION_TOKEN", &format_number(fragment.number)),
             ]);
             return Ok(Some(document.chain(stream::iter([Ok(tags.into())])).boxed()));
         }
@@ -172,9 +163,7 @@ impl Follower {
         let limit = if self.position.is_some() { BATCH } else { 1 };
         // An election may use up the first wait. The second lets the producer reach the new leader.
         for wait_ms in [self.newest.duration_ms + 1000, 2000] {
-            let found = store
-                .wait(self.select, limit, Duration::from_millis(wait_ms))
-                .await?;
+            let found = store.wait(self.select, limit, Duration::from_millis(wait_ms)).await?;
             if let Some(last) = found.last().cloned() {
                 self.newest = match found.len() < limit {
                     true => last,
@@ -221,10 +210,7 @@ impl Reader {
         let document = self.document(&fragment).await?;
         self.record(|events| {
             events.add(VIDEO.count("GetMediaForFragmentList.OutgoingFragments"), 1);
-            events.add(
-                VIDEO.bytes("GetMediaForFragmentList.OutgoingBytes"),
-                fragment.bytes,
-            );
+            events.add(VIDEO.bytes("GetMediaForFragmentList.OutgoingBytes"), fragment.bytes);
         });
         Ok(document)
     }
@@ -241,10 +227,7 @@ impl Reader {
         let tags = write::tags(&[
             (NUMBER_TAG, &format_number(fragment.number)),
             ("AWS_KINESISVIDEO_SERVER_TIMESTAMP", &seconds(fragment.server_ms)),
-            (
-                "AWS_KINESISVIDEO_PRODUCER_TIMESTAMP",
-                &seconds(fragment.producer_ms),
-            ),
+            ("AWS_KINESISVIDEO_PRODUCER_TIMESTAMP", &seconds(fragment.producer_ms)),
         ]);
         let first = self.store.part(fragment, 0).await?;
         let (store, fragment) = (self.store.clone(), fragment.clone());
@@ -252,9 +235,7 @@ impl Reader {
             let (store, fragment) = (store.clone(), fragment.clone());
             async move { store.part(&fragment, index).await.map_err(ApiError::from) }
         });
-        Ok(stream::iter([header, tags.into(), first].map(Ok))
-            .chain(rest)
-            .boxed())
+        Ok(stream::iter([header, tags.into(), first].map(Ok)).chain(rest).boxed())
     }
 
     fn record(&self, record: impl FnOnce(&mut Events)) {
@@ -265,18 +246,14 @@ impl Reader {
 /// The document that ends a response with an error. Its form and the id 3000 were recorded on AWS.
 fn failure(error: StoreError, number: Option<u64>) -> ByteStream {
     let Failure { id, code } = match error {
-        StoreError::Expired | StoreError::Deleted => Failure {
-            id: 3000,
-            code: "FRAGMENT_NOT_FOUND",
-        },
+        StoreError::Expired | StoreError::Deleted => {
+            Failure { id: 3000, code: "FRAGMENT_NOT_FOUND" }
+        }
         StoreError::Key(_) => error.into(),
         StoreError::Throttled | StoreError::Unavailable => Failure::INTERNAL,
     };
     let (id, number) = (id.to_string(), number.map(format_number));
-    let mut tags = vec![
-        ("AWS_KINESISVIDEO_ERROR_CODE", code),
-        ("AWS_KINESISVIDEO_ERROR_ID", &id),
-    ];
+    let mut tags = vec![("AWS_KINESISVIDEO_ERROR_CODE", code), ("AWS_KINESISVIDEO_ERROR_ID", &id)];
     tags.extend(number.as_deref().map(|number| (NUMBER_TAG, number)));
     let header = write::element(ebml::EBML, &write::element(ebml::DOC_TYPE, b"matroska"));
     let document = [header, ebml::UNKNOWN_SEGMENT.to_vec(), write::tags(&tags)].concat();

@@ -30,21 +30,12 @@ pub(crate) async fn list_fragments(
             let range = &selector.timestamp_range;
             let (start, end) = (range.start_timestamp.as_millis(), range.end_timestamp.as_millis());
             let kind = selector.fragment_selector_type;
-            [
-                0,
-                (kind == FragmentSelectorType::ProducerTimestamp).into(),
-                start,
-                end,
-            ]
+            [0, (kind == FragmentSelectorType::ProducerTimestamp).into(), start, end]
         }
         (None, None) => [0, 0, 0, u64::MAX],
     };
     ensure!(start <= end, "EndTimestamp must not be before StartTimestamp.");
-    let origin = if by_producer == 0 {
-        Origin::Server
-    } else {
-        Origin::Producer
-    };
+    let origin = if by_producer == 0 { Origin::Server } else { Origin::Producer };
     let select = origin.within(start..=end).numbers(number..);
     let limit = input.max_results.unwrap_or(PAGE_MAX) as usize;
     let found = match stream.retention_hours {
@@ -87,8 +78,7 @@ impl Origin {
 
     /// The first millisecond after the fragment.
     pub(crate) fn end_of(self, fragment: &Fragment) -> u64 {
-        self.start_of(fragment)
-            .saturating_add(fragment.duration_ms.max(1))
+        self.start_of(fragment).saturating_add(fragment.duration_ms.max(1))
     }
 
     /// Selects the fragments that start within `times`.

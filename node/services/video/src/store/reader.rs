@@ -56,10 +56,7 @@ impl Store {
 
     /// The newest `limit` selected fragments.
     pub(crate) async fn last(&self, select: Select, limit: usize) -> Result<Vec<Fragment>> {
-        let list = List {
-            is_reverse: true,
-            ..query(select, limit)
-        };
+        let list = List { is_reverse: true, ..query(select, limit) };
         let mut fragments = self.list(list, Instant::now()).await?;
         fragments.reverse();
         Ok(fragments)
@@ -72,10 +69,7 @@ impl Store {
     /// The header of the request that brought a fragment.
     pub(crate) async fn header(&self, fragment: &Fragment) -> Result<Bytes> {
         let select = Select::ALL.numbers(fragment.number..=fragment.number);
-        let list = List {
-            wants_header: true,
-            ..query(select, 1)
-        };
+        let list = List { wants_header: true, ..query(select, 1) };
         self.data(fragment, VideoOp::List(list)).await
     }
 
@@ -83,8 +77,7 @@ impl Store {
     pub(crate) async fn part(&self, fragment: &Fragment, index: usize) -> Result<Bytes> {
         let block = *fragment.blocks.get(index).ok_or(StoreError::Expired)?;
         let reserved = fragment.reserved;
-        self.data(fragment, VideoOp::Read(ReadPart { reserved, block }))
-            .await
+        self.data(fragment, VideoOp::Read(ReadPart { reserved, block })).await
     }
 
     /// All parts in one piece. It counts against the node's budget until its last slice is dropped.
@@ -138,9 +131,5 @@ impl Store {
 }
 
 fn query(select: Select, limit: usize) -> List {
-    List {
-        select,
-        limit: limit as u64,
-        ..List::default()
-    }
+    List { select, limit: limit as u64, ..List::default() }
 }

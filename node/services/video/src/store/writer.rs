@@ -57,10 +57,7 @@ impl Store {
         Writer {
             store: self.clone(),
             header,
-            header_id: hash
-                .as_ref()
-                .iter()
-                .fold(0, |id, byte| (id << 8) | u64::from(*byte)),
+            header_id: hash.as_ref().iter().fold(0, |id, byte| (id << 8) | u64::from(*byte)),
             connection: None,
             connected_ms: self.clock.stamp().map_or(u64::MAX, |now| now.0),
             reserved: None,
@@ -77,9 +74,7 @@ impl Store {
     }
 
     async fn key(&self) -> Result<Option<Arc<SealingKey>>> {
-        let key = self
-            .sealer
-            .key(self.encryption.as_deref(), self.requester.as_deref());
+        let key = self.sealer.key(self.encryption.as_deref(), self.requester.as_deref());
         key.await.map_err(StoreError::Key)
     }
 }
@@ -122,9 +117,7 @@ impl Writer {
             if self.part.len() == PART_BYTES {
                 let (reserved, data) = (self.row.reserved, self.take_part());
                 let append = VideoOp::Append(Append { reserved, data });
-                self.row
-                    .blocks
-                    .push(self.store.execute(append, None).await?.block);
+                self.row.blocks.push(self.store.execute(append, None).await?.block);
             }
             let room = PART_BYTES - self.part.len();
             let (now, later) = bytes.split_at(room.min(bytes.len()));

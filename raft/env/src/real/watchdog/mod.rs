@@ -173,10 +173,7 @@ struct Seen {
 
 impl<T: FnMut(Stall)> Watcher<T> {
     fn new(tell: T) -> Watcher<T> {
-        Watcher {
-            tell,
-            threads: Vec::new(),
-        }
+        Watcher { tell, threads: Vec::new() }
     }
 
     /// Checks every thread.
@@ -214,8 +211,7 @@ impl<T: FnMut(Stall)> Watcher<T> {
             let known = self.threads.iter().any(|seen| Arc::ptr_eq(&seen.beat, beat));
             Arc::strong_count(beat) > 1 + usize::from(known)
         });
-        self.threads
-            .retain(|seen| threads.iter().any(|beat| Arc::ptr_eq(beat, &seen.beat)));
+        self.threads.retain(|seen| threads.iter().any(|beat| Arc::ptr_eq(beat, &seen.beat)));
         for beat in threads.iter() {
             if !self.threads.iter().any(|seen| Arc::ptr_eq(&seen.beat, beat)) {
                 self.threads.push(Seen {

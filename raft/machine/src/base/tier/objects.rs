@@ -99,9 +99,7 @@ impl Objects {
     }
 
     pub(super) fn refer_to(&self, object: &Object) -> ObjectRef {
-        let Object {
-            sequence, nonce, ..
-        } = *object;
+        let Object { sequence, nonce, .. } = *object;
         ObjectRef {
             id: ObjectId { sequence, nonce },
             bytes: object.bytes(),
@@ -168,8 +166,7 @@ impl Objects {
         if !(1..PAGE_OBJECTS).contains(&self.page(self.head.last_page).len()) {
             self.head.last_page = self.pages.push(Page::default());
         }
-        self.pages
-            .change(self.head.last_page, |page| page.objects.push(object));
+        self.pages.change(self.head.last_page, |page| page.objects.push(object));
         self.len += 1;
         self.bytes += object.bytes();
         blocks.len()
@@ -185,9 +182,7 @@ impl Objects {
             self.bytes -= page.objects[..count].iter().map(Object::bytes).sum::<u64>();
             match count == page.objects.len() {
                 true => self.pages.remove(number),
-                false => self
-                    .pages
-                    .change(number, |page| drop(page.objects.drain(..count))),
+                false => self.pages.change(number, |page| drop(page.objects.drain(..count))),
             }
         }
     }
@@ -198,8 +193,7 @@ impl Objects {
         if self.front().is_some_and(|object| object.first < first)
             && let Some((number, _)) = self.pages.first()
         {
-            self.pages
-                .change(number, |page| page.objects[0].extent.first = first);
+            self.pages.change(number, |page| page.objects[0].extent.first = first);
         }
     }
 
@@ -255,9 +249,7 @@ impl Objects {
         let (keys, values): (Vec<_>, Vec<_>) = rows.into_iter().unzip();
         let objects = Objects::from_values(values)?;
         let head = (objects.sequence() > 0).then_some(0);
-        let numbers = head
-            .into_iter()
-            .chain(objects.pages.iter().map(|(number, _)| number));
+        let numbers = head.into_iter().chain(objects.pages.iter().map(|(number, _)| number));
         let is_complete = numbers.map(|number| numbered_key(OBJECTS, number)).eq(keys);
         is_complete.then_some(objects).ok_or_else(damaged)
     }

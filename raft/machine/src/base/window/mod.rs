@@ -45,13 +45,7 @@ pub(crate) struct Limits {
 impl Limits {
     /// Bounded by time alone.
     pub(crate) const fn of_time(span: Millis, table: u8) -> Limits {
-        Limits {
-            span,
-            entries: usize::MAX,
-            bytes: u64::MAX,
-            at_once: usize::MAX,
-            table,
-        }
+        Limits { span, entries: usize::MAX, bytes: u64::MAX, at_once: usize::MAX, table }
     }
 }
 
@@ -94,13 +88,7 @@ struct EntryRecord {
 
 impl<T: Remember> Window<T> {
     pub(crate) fn new(limits: Limits) -> Window<T> {
-        Window {
-            limits,
-            ring: Ring::new(),
-            numbers: Index::new(),
-            bytes: 0,
-            forgotten_early: 0,
-        }
+        Window { limits, ring: Ring::new(), numbers: Index::new(), bytes: 0, forgotten_early: 0 }
     }
 
     /// Changes the limits. The table stays the same.
@@ -110,10 +98,7 @@ impl<T: Remember> Window<T> {
 
     /// How full it is.
     pub(crate) fn stats(&self) -> WindowStats {
-        WindowStats {
-            bytes: self.bytes,
-            forgotten_early: self.forgotten_early,
-        }
+        WindowStats { bytes: self.bytes, forgotten_early: self.forgotten_early }
     }
 
     /// The value under a key.
@@ -159,10 +144,7 @@ impl<T: Remember> Window<T> {
     /// Removes all entries. Returns them, because dropping them may be slow.
     pub(crate) fn clear(&mut self) -> impl Send + Sync + use<T> {
         self.bytes = 0;
-        (
-            self.ring.clear(),
-            std::mem::replace(&mut self.numbers, Index::new()),
-        )
+        (self.ring.clear(), std::mem::replace(&mut self.numbers, Index::new()))
     }
 
     /// How many entries there are.
@@ -237,9 +219,7 @@ impl<T: Remember> Window<T> {
         let changes = self.ring.take_some(max);
         delta.puts.extend(changes.new.map(|number| self.row(number)));
         let table = self.limits.table;
-        delta
-            .deletes
-            .extend(changes.gone.map(|number| numbered_key(table, number)));
+        delta.deletes.extend(changes.gone.map(|number| numbered_key(table, number)));
     }
 
     /// Cuts all entries. They are converted to rows later, outside the lock.
@@ -249,10 +229,7 @@ impl<T: Remember> Window<T> {
     }
 
     fn row(&self, number: u64) -> Row {
-        let entry = self
-            .ring
-            .get(number)
-            .expect("the ring named this number as its own");
+        let entry = self.ring.get(number).expect("the ring named this number as its own");
         entry.row(self.limits.table, number)
     }
 }
@@ -283,10 +260,7 @@ pub(crate) struct WindowLoader<T> {
 
 impl<T: Remember> WindowLoader<T> {
     pub(crate) fn new(limits: Limits) -> WindowLoader<T> {
-        WindowLoader {
-            limits,
-            entries: Vec::new(),
-        }
+        WindowLoader { limits, entries: Vec::new() }
     }
 
     /// Takes one row of the window's table.
@@ -306,10 +280,7 @@ impl<T: Remember> WindowLoader<T> {
     /// The window; `end` is what [`Window::end`] was.
     pub(crate) fn finish(self, end: u64) -> Result<Window<T>, LoadError> {
         let ring = Ring::load(self.entries, end)?;
-        let mut window = Window {
-            ring,
-            ..Window::new(self.limits)
-        };
+        let mut window = Window { ring, ..Window::new(self.limits) };
         for number in window.ring.numbers() {
             if let Some(entry) = window.ring.get(number) {
                 window.bytes += entry.bytes();

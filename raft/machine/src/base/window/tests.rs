@@ -22,11 +22,7 @@ impl Remember for Answer {
 const SPAN: Millis = Millis(1_000);
 
 fn limits(bytes: u64, at_once: usize) -> Limits {
-    Limits {
-        bytes,
-        at_once,
-        ..Limits::of_time(SPAN, tables::INVOCATIONS)
-    }
+    Limits { bytes, at_once, ..Limits::of_time(SPAN, tables::INVOCATIONS) }
 }
 
 fn key(number: u8) -> Key {
@@ -38,9 +34,7 @@ fn record(window: &mut Window<Answer>, number: u8, now: u64) {
 }
 
 fn known(window: &Window<Answer>) -> Vec<u8> {
-    (0..=u8::MAX)
-        .filter(|number| window.get(&key(*number)).is_some())
-        .collect()
+    (0..=u8::MAX).filter(|number| window.get(&key(*number)).is_some()).collect()
 }
 
 /// As its rows bring it back.

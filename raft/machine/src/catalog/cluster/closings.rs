@@ -80,10 +80,7 @@ impl Closings {
         if closing.is_over() {
             return;
         }
-        *self
-            .names
-            .entry(closing.resource.clone().unwrap_or_default())
-            .or_default() += 1;
+        *self.names.entry(closing.resource.clone().unwrap_or_default()).or_default() += 1;
         self.by_group.insert(closing.group_id, closing);
     }
 

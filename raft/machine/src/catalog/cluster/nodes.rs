@@ -20,10 +20,7 @@ impl Cluster {
         let known = self.nodes.get(&node.node_id);
         // A different data directory has lost this node's votes, so it must not use its id.
         if known.is_some_and(|known| known.incarnation != node.incarnation) {
-            return Err(rejection(
-                RejectionReason::NodeIsAnother,
-                node.node_id.to_string(),
-            ));
+            return Err(rejection(RejectionReason::NodeIsAnother, node.node_id.to_string()));
         }
         let is_new = known.is_none();
         if known != Some(&node) {
@@ -59,10 +56,7 @@ impl Cluster {
     pub(in crate::catalog) fn admit_node(&mut self, command: AdmitNode) -> Answer {
         let mut node = command.node.unwrap_or_default();
         if node.incarnation.is_empty() {
-            return Err(rejection(
-                RejectionReason::NodeIsAnother,
-                node.node_id.to_string(),
-            ));
+            return Err(rejection(RejectionReason::NodeIsAnother, node.node_id.to_string()));
         }
         self.check_level(&node)?;
         let same = |known: &&NodeRecord| known.incarnation == node.incarnation;
@@ -76,10 +70,7 @@ impl Cluster {
         }
         if self.is_spent(node.node_id) {
             // The largest id is taken.
-            return Err(rejection(
-                RejectionReason::NodeIsAnother,
-                node.node_id.to_string(),
-            ));
+            return Err(rejection(RejectionReason::NodeIsAnother, node.node_id.to_string()));
         }
         self.changes.touch(RowName::Node(node.node_id));
         self.nodes.insert(node.node_id, node.clone());
@@ -99,11 +90,7 @@ impl Cluster {
         }
         if self.drains(id) != command.drain {
             if command.drain {
-                let standing = NodeStanding {
-                    node_id: id,
-                    draining: true,
-                    removed: false,
-                };
+                let standing = NodeStanding { node_id: id, draining: true, removed: false };
                 self.standings.insert(id, standing);
             } else {
                 self.standings.remove(&id);
@@ -139,11 +126,7 @@ impl Cluster {
         }
         self.nodes.remove(&id);
         self.close_all_replicas(id);
-        let standing = NodeStanding {
-            node_id: id,
-            draining: false,
-            removed: true,
-        };
+        let standing = NodeStanding { node_id: id, draining: false, removed: true };
         self.standings.insert(id, standing);
         self.changes.touch(RowName::Node(id));
         self.changes.touch(RowName::NodeStanding(id));
@@ -167,10 +150,7 @@ impl Cluster {
     fn check_all_know(&self, to: Level) -> Result<(), CatalogRejection> {
         let mut nodes = self.nodes.values();
         if let Some(node) = nodes.clone().find(|node| node.level() < to) {
-            return Err(rejection(
-                RejectionReason::NodeBelowLevel,
-                node.node_id.to_string(),
-            ));
+            return Err(rejection(RejectionReason::NodeBelowLevel, node.node_id.to_string()));
         }
         if let Some(node) = nodes.find(|node| node.node_version().held) {
             return Err(rejection(RejectionReason::LevelHeld, node.node_id.to_string()));
@@ -194,9 +174,6 @@ impl Cluster {
     pub(in crate::catalog) fn level_of_nodes(&self) -> (Level, Vec<u64>) {
         let lowest = self.nodes.values().map(NodeRecord::level).min();
         let held = self.nodes.values().filter(|node| node.node_version().held);
-        (
-            lowest.unwrap_or(Level::ZERO),
-            held.map(|node| node.node_id).collect(),
-        )
+        (lowest.unwrap_or(Level::ZERO), held.map(|node| node.node_id).collect())
     }
 }

@@ -45,11 +45,7 @@ impl<'a, D: Fn(u64) -> bool> Places<'a, D> {
         if living.is_empty() {
             living = nodes.keys().copied().collect();
         }
-        Places {
-            nodes,
-            drains,
-            living,
-        }
+        Places { nodes, drains, living }
     }
 
     fn is_away(&self, node: u64) -> bool {
@@ -96,13 +92,7 @@ impl Loads {
         let leader = chosen.iter().enumerate().min_by_key(|(_, node)| {
             let load = self.of(**node);
             let is_away = places.is_away(**node);
-            (
-                is_away,
-                (places.drains)(**node),
-                load.leads,
-                load.replicas,
-                **node,
-            )
+            (is_away, (places.drains)(**node), load.leads, load.replicas, **node)
         });
         if let Some((position, _)) = leader {
             chosen[..=position].rotate_right(1);
@@ -144,8 +134,5 @@ pub(in crate::catalog) fn in_order(nodes: &[u64]) -> Vec<u64> {
 /// How many of the chosen nodes are in this node's zone. A node without a zone is in one of its
 /// own.
 fn neighbours(chosen: &[&NodeRecord], node: &NodeRecord) -> usize {
-    chosen
-        .iter()
-        .filter(|other| !node.zone.is_empty() && other.zone == node.zone)
-        .count()
+    chosen.iter().filter(|other| !node.zone.is_empty() && other.zone == node.zone).count()
 }

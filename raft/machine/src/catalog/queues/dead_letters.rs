@@ -47,9 +47,7 @@ impl DeadLetterSources {
         let start = after.map_or(Bound::Unbounded, Bound::Excluded);
         let sources = self.by_target.get(target).into_iter();
         sources.flat_map(move |names| {
-            names
-                .range::<str, _>((start, Bound::Unbounded))
-                .map(String::as_str)
+            names.range::<str, _>((start, Bound::Unbounded)).map(String::as_str)
         })
     }
 }

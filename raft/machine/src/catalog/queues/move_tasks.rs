@@ -63,11 +63,7 @@ impl MoveTasks {
         let source = task.source.clone().unwrap_or_default();
         let numbers = self.by_source.entry(source).or_default();
         numbers.insert(task.number);
-        let gone = if numbers.len() > KEPT {
-            numbers.pop_first()
-        } else {
-            None
-        };
+        let gone = if numbers.len() > KEPT { numbers.pop_first() } else { None };
         self.by_number.insert(task.number, task);
         gone.inspect(|number| {
             self.by_number.remove(number);
@@ -122,10 +118,7 @@ impl Resources {
         }
         let woken = groups.iter().map(|group| Wake::MoveTask(GroupId(*group)));
         cluster.changes.wakes.extend(woken);
-        let parts = groups.into_iter().map(|group| MovePart {
-            group,
-            ..MovePart::default()
-        });
+        let parts = groups.into_iter().map(|group| MovePart { group, ..MovePart::default() });
         let task = MoveTask {
             number: cluster.next_version(),
             id: command.id,
@@ -181,11 +174,7 @@ impl Resources {
     ) -> Answer {
         let source = command.source.clone().unwrap_or_default();
         self.existing(&source)?;
-        let task = self
-            .queues
-            .move_tasks
-            .of(&source)
-            .find(|task| task.id == command.id);
+        let task = self.queues.move_tasks.of(&source).find(|task| task.id == command.id);
         let Some(task) = task else {
             return Err(rejection(
                 RejectionReason::NoSuchMoveTask,
@@ -199,9 +188,7 @@ impl Resources {
             ));
         }
         let mut task = task.clone();
-        self.change_move_task(cluster, task.number, |task| {
-            task.set_status(MoveStatus::Cancelling)
-        });
+        self.change_move_task(cluster, task.number, |task| task.set_status(MoveStatus::Cancelling));
         task.set_status(MoveStatus::Cancelling);
         Ok(CatalogAnswer::MoveTask(Box::new(task)))
     }

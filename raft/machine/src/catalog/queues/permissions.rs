@@ -39,10 +39,7 @@ impl Resources {
         }
         let statements = policy.statement_count() + 1;
         if statements > command.statements_max as usize {
-            return Err(rejection(
-                RejectionReason::TooManyStatements,
-                statements.to_string(),
-            ));
+            return Err(rejection(RejectionReason::TooManyStatements, statements.to_string()));
         }
         policy.add(&Permission {
             label: &command.label,

@@ -56,17 +56,11 @@ pub(super) fn is_code_in_use(records: &Records, key: &ResourceKey) -> bool {
 }
 
 fn listed_code(attributes: &Attributes) -> impl Iterator<Item = &str> {
-    attributes
-        .get("Code")
-        .map_or("", String::as_str)
-        .split_whitespace()
+    attributes.get("Code").map_or("", String::as_str).split_whitespace()
 }
 
 fn named(beside: &ResourceKey, resource_type: ResourceType, name: &str) -> ResourceKey {
-    ResourceKey {
-        name: name.to_owned(),
-        ..beside.with_type(resource_type)
-    }
+    ResourceKey { name: name.to_owned(), ..beside.with_type(resource_type) }
 }
 
 fn require(records: &Records, key: &ResourceKey) -> Result<(), CatalogRejection> {

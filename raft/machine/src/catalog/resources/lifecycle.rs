@@ -61,9 +61,9 @@ impl Resources {
         }
         let partitions = match &mut stream {
             Some(stream) => place_shards(cluster, &key, stream, &[], replicas, candidates),
-            None => (0..partitions)
-                .map(|_| cluster.place_group(&key, replicas, candidates))
-                .collect(),
+            None => {
+                (0..partitions).map(|_| cluster.place_group(&key, replicas, candidates)).collect()
+            }
         };
         let record = ResourceRecord {
             key: Some(key.clone()),

@@ -23,10 +23,7 @@ impl Rules for Mappings {
         let Some(pair) = attributes.get(PAIR) else {
             return Ok(());
         };
-        let named = |name| ResourceKey {
-            name,
-            ..key.clone()
-        };
+        let named = |name| ResourceKey { name, ..key.clone() };
         for (other, record) in records.range(named(String::new())..named(char::MAX.into())) {
             if record.attributes.get(PAIR) == Some(pair) && other != key {
                 return Err(rejection(RejectionReason::ResourceDiffers, &other.name));

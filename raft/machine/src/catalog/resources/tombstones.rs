@@ -27,9 +27,7 @@ impl Tombstones {
 
     /// The earliest second in which a shard of a new stream with this name may be born.
     pub(super) fn earliest_birth(&self, key: &ResourceKey) -> u64 {
-        let born = self
-            .get(key)
-            .filter(|_| key.resource_type() == ResourceType::Stream);
+        let born = self.get(key).filter(|_| key.resource_type() == ResourceType::Stream);
         born.map_or(0, |born| born.0 / 1_000 + 1)
     }
 
@@ -56,11 +54,7 @@ impl Tombstones {
     /// Frees names whose time has come, and returns them.
     pub(in crate::catalog) fn expire(&mut self, now: Millis) -> Vec<ResourceKey> {
         let mut expired = Vec::new();
-        while self
-            .by_time
-            .first()
-            .is_some_and(|(deleted, _)| deleted.after(SPAN) <= now)
-        {
+        while self.by_time.first().is_some_and(|(deleted, _)| deleted.after(SPAN) <= now) {
             if let Some((_, key)) = self.by_time.pop_first() {
                 self.by_key.remove(&key);
                 expired.push(key);

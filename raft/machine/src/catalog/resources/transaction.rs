@@ -58,11 +58,7 @@ impl Resources {
         if !command.ranges.iter().all(|range| self.holds(range)) {
             return Err(rejection(RejectionReason::ResourceChanged, "a range"));
         }
-        match command
-            .puts
-            .iter()
-            .find(|put| bounded_bytes(put) > RECORD_BYTES_MAX)
-        {
+        match command.puts.iter().find(|put| bounded_bytes(put) > RECORD_BYTES_MAX) {
             Some(put) => reject(RejectionReason::RecordTooLarge, &put.key),
             None => Ok(()),
         }

@@ -73,13 +73,8 @@ impl Resources {
         let wanted = command.wanted.min(MAX_PARTITIONS);
         // The count has changed: another call was first.
         if had == command.seen && may_grow && wanted > had {
-            resource
-                .growths
-                .retain(|growth| Millis(growth.at_ms).after(GROWTH_SPAN) > now);
-            resource.growths.push(Growth {
-                partitions: had,
-                at_ms: now.0,
-            });
+            resource.growths.retain(|growth| Millis(growth.at_ms).after(GROWTH_SPAN) > now);
+            resource.growths.push(Growth { partitions: had, at_ms: now.0 });
             let new = (had..wanted)
                 .map(|_| cluster.place_group(&key, command.replicas, &command.candidates));
             resource.partitions.extend(new);
@@ -204,10 +199,7 @@ pub(super) fn place_shards(
 fn wake_leaders(cluster: &mut Cluster, before: &[ShardRecord], after: &[ShardRecord]) {
     let phases = BTreeMap::from_iter(before.iter().map(|shard| (shard.group, shard.phase)));
     for shard in after {
-        if phases
-            .get(&shard.group)
-            .is_some_and(|phase| *phase != shard.phase)
-        {
+        if phases.get(&shard.group).is_some_and(|phase| *phase != shard.phase) {
             cluster.group_changed(shard.group);
         }
     }

@@ -27,20 +27,11 @@ impl CatalogCommand {
         let op = match resource_type == i32::from(ResourceType::Queue) {
             true => op,
             false => {
-                let inner = CatalogCommand {
-                    invocation: Bytes::new(),
-                    op: Some(op),
-                };
-                CatalogOp::OfType(OfType {
-                    resource_type,
-                    command: inner.encode_to_vec().into(),
-                })
+                let inner = CatalogCommand { invocation: Bytes::new(), op: Some(op) };
+                CatalogOp::OfType(OfType { resource_type, command: inner.encode_to_vec().into() })
             }
         };
-        CatalogCommand {
-            invocation,
-            op: Some(op),
-        }
+        CatalogCommand { invocation, op: Some(op) }
     }
 
     /// The operation. None if its resource is of a type that this version does not know, or that
@@ -137,10 +128,7 @@ mod tests {
         let unknown = CatalogCommand::new(Bytes::new(), delete(70));
         assert!(matches!(unknown.op, Some(CatalogOp::OfType(_))));
         assert_eq!(unknown.into_op(), None);
-        let unnamed = CatalogCommand {
-            invocation: Bytes::new(),
-            op: Some(delete(70)),
-        };
+        let unnamed = CatalogCommand { invocation: Bytes::new(), op: Some(delete(70)) };
         assert_eq!(unnamed.into_op(), None);
     }
 

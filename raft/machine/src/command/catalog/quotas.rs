@@ -153,11 +153,7 @@ impl ResourceRecord {
 
     /// The shards of an on-demand stream do not count, as on AWS. Its scaling has its own bound.
     fn capacity(&self) -> (Quota, u64) {
-        if self
-            .attributes
-            .get("Mode")
-            .is_some_and(|mode| mode == "ON_DEMAND")
-        {
+        if self.attributes.get("Mode").is_some_and(|mode| mode == "ON_DEMAND") {
             return (Quota::OnDemandStreams, 1);
         }
         let shards = self.stream.iter().flat_map(|stream| &stream.shards);

@@ -189,10 +189,7 @@ impl ResourceKey {
 
     /// The resource of another type that has the same name.
     pub fn with_type(&self, resource_type: ResourceType) -> ResourceKey {
-        ResourceKey {
-            resource_type: resource_type.into(),
-            ..self.clone()
-        }
+        ResourceKey { resource_type: resource_type.into(), ..self.clone() }
     }
 }
 

@@ -30,10 +30,7 @@ pub struct QueueCommand {
     #[prost(bytes = "bytes", tag = "1")]
     pub invocation: Bytes,
     /// The operation.
-    #[prost(
-        oneof = "QueueOp",
-        tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 15, 16, 17, 18, 40, 50"
-    )]
+    #[prost(oneof = "QueueOp", tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 15, 16, 17, 18, 40, 50")]
     pub op: Option<QueueOp>,
 }
 

@@ -82,10 +82,7 @@ const SUBSCRIPTION_BITS: u32 = 27;
 /// # Panics
 /// If the group id needs more than 35 bits, or the subscription number more than 27.
 pub fn origin_of_subscription(topic: GroupId, subscription: u64, dead_letters: bool) -> u64 {
-    assert!(
-        topic.0 < 1 << 35 && subscription < 1 << SUBSCRIPTION_BITS,
-        "a number is too large"
-    );
+    assert!(topic.0 < 1 << 35 && subscription < 1 << SUBSCRIPTION_BITS, "a number is too large");
     let dead_letters = if dead_letters { OF_DEAD_LETTERS } else { 0 };
     OF_SUBSCRIPTION | dead_letters | topic.0 << SUBSCRIPTION_BITS | subscription
 }
@@ -140,11 +137,7 @@ mod tests {
     fn a_subscription_speaks_for_its_own_topic() {
         let ended = |origin, ended_before| {
             let messages = Vec::new();
-            let accept = Accept {
-                origin,
-                messages,
-                ended_before,
-            };
+            let accept = Accept { origin, messages, ended_before };
             accept.ended_origins().collect::<Vec<_>>()
         };
         let of = |subscription, dead| origin_of_subscription(GroupId(7), subscription, dead);

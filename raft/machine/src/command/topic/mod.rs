@@ -34,20 +34,14 @@ impl TopicCommand {
 
     /// A node's own command, as it is proposed.
     pub fn own(op: TopicOp) -> Bytes {
-        let command = TopicCommand {
-            invocation: Bytes::new(),
-            op: Some(op),
-        };
+        let command = TopicCommand { invocation: Bytes::new(), op: Some(op) };
         command.encode_to_vec().into()
     }
 }
 
 /// The operations of a topic.
 #[derive(Clone, PartialEq, prost::Oneof)]
-#[allow(
-    clippy::large_enum_variant,
-    reason = "a box would cost more than the rare move"
-)]
+#[allow(clippy::large_enum_variant, reason = "a box would cost more than the rare move")]
 pub enum TopicOp {
     /// Adds messages for all subscribers.
     #[prost(message, tag = "2")]
@@ -212,10 +206,7 @@ pub struct TopicReply {
 
 /// The kinds of answers.
 #[derive(Clone, PartialEq, prost::Oneof)]
-#[expect(
-    clippy::large_enum_variant,
-    reason = "an answer is moved once and never stored"
-)]
+#[expect(clippy::large_enum_variant, reason = "an answer is moved once and never stored")]
 pub enum TopicAnswer {
     /// Success, without a result.
     #[prost(message, tag = "1")]

@@ -79,12 +79,7 @@ const fn tags(
 pub(crate) const QUEUE_OPS: Tags = tags(
     "command::queue::QueueOp",
     &[2..=11, SET_LEVEL..=SET_LEVEL, 50..=50],
-    &[
-        (15, Level::NINE),
-        (16, Level::TEN),
-        (17, Level::FOURTEEN),
-        (18, Level::FOURTEEN),
-    ],
+    &[(15, Level::NINE), (16, Level::TEN), (17, Level::FOURTEEN), (18, Level::FOURTEEN)],
 );
 
 /// The operations of a counter, which exists in tests only.
@@ -165,11 +160,7 @@ const COMMANDS: &[Tags] = &[
     tags("command::catalog::NodeRecord", &[1..=7], &[]),
     tags("command::catalog::ResourceKey", &[1..=4], &[]),
     tags("command::catalog::OfType", &[1..=2], &[]),
-    tags(
-        "command::catalog::CreateResource",
-        &[1..=8],
-        &[(9, Level::NINE), (10, Level::FOURTEEN)],
-    ),
+    tags("command::catalog::CreateResource", &[1..=8], &[(9, Level::NINE), (10, Level::FOURTEEN)]),
     tags("command::catalog::SetAttributes", &[1..=3], &[]),
     tags("command::catalog::TagResource", &[1..=3], &[]),
     tags("command::catalog::UntagResource", &[1..=2], &[]),
@@ -180,11 +171,7 @@ const COMMANDS: &[Tags] = &[
     tags("command::catalog::ResourceRecord", &[1..=9], &[(15, Level::NINE)]),
     tags("command::catalog::GroupRecord", &[1..=8, 11..=13], &[]),
     tags("command::catalog::CatalogAnswer", &[1..=5], &[]),
-    tags(
-        "command::catalog::CatalogRejection",
-        &[1..=2],
-        &[(3, Level::NINE)],
-    ),
+    tags("command::catalog::CatalogRejection", &[1..=2], &[(3, Level::NINE)]),
     // Only parts of fields of level 9.
     tags(
         "command::catalog::Quota",
@@ -237,11 +224,7 @@ const COMMANDS: &[Tags] = &[
     tags("command::queue::Delete", &[1..=1], &[]),
     tags("command::queue::ChangeVisibility", &[1..=1], &[]),
     tags("command::queue::VisibilityEntry", &[1..=2], &[]),
-    tags(
-        "command::queue::UndoReceive",
-        &[],
-        &[(1, Level::TEN), (2, Level::TEN)],
-    ),
+    tags("command::queue::UndoReceive", &[], &[(1, Level::TEN), (2, Level::TEN)]),
     tags("command::queue::Purge", &[1..=1], &[]),
     tags("command::queue::Configure", &[1..=6], &[]),
     tags("command::queue::Accept", &[1..=3], &[]),
@@ -250,11 +233,7 @@ const COMMANDS: &[Tags] = &[
     tags("command::queue::Moved", &[1..=2], &[]),
     tags("command::queue::Acknowledge", &[1..=3], &[]),
     tags("command::set_level::SetLevel", &[1..=1], &[]),
-    tags(
-        "command::set_level::SetLevelCommand",
-        &[SET_LEVEL..=SET_LEVEL],
-        &[],
-    ),
+    tags("command::set_level::SetLevelCommand", &[SET_LEVEL..=SET_LEVEL], &[]),
     tags("command::counter::CounterCommand", &[1..=1], &[]),
     tags("command::counter::Add", &[1..=1], &[]),
     tags("command::counter::CounterReply", &[1..=1], &[]),
@@ -265,11 +244,7 @@ const COMMANDS: &[Tags] = &[
         &[(1, Level::NINE), (2, Level::NINE), (3, Level::NINE)],
     ),
     tags("command::queue::Claimed", &[], &[(1, Level::NINE)]),
-    tags(
-        "command::queue::Holder",
-        &[],
-        &[(1, Level::NINE), (2, Level::NINE), (3, Level::NINE)],
-    ),
+    tags("command::queue::Holder", &[], &[(1, Level::NINE), (2, Level::NINE), (3, Level::NINE)]),
     tags(
         "command::queue::QueueAnswer",
         &[1..=4],

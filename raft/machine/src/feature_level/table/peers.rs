@@ -27,17 +27,9 @@ pub(super) const PEERS: &[Tags] = &[
     tags("peer.proto::Command", &[1..=3], &[]),
     tags("peer.proto::CommandReply", &[1..=5], &[]),
     tags("peer.proto::ProposeError", &[1..=2], &[]),
-    tags(
-        "peer.proto::ProposeError.Reason",
-        &[0..=6],
-        &[(7, Level::SEVENTEEN)],
-    ),
+    tags("peer.proto::ProposeError.Reason", &[0..=6], &[(7, Level::SEVENTEEN)]),
     tags("peer.proto::ReadIndexReply", &[1..=3], &[]),
-    tags(
-        "peer.proto::CountsReply",
-        &[1..=7],
-        &[(8, Level::TWELVE), (9, Level::TWELVE)],
-    ),
+    tags("peer.proto::CountsReply", &[1..=7], &[(8, Level::TWELVE), (9, Level::TWELVE)]),
     tags("peer.proto::GroupCounts", &[1..=5], &[]),
     tags("peer.proto::ServiceCall", &[1..=2], &[]),
     tags("peer.proto::ServiceReply", &[1..=2], &[]),
@@ -51,11 +43,7 @@ pub(super) const PEERS: &[Tags] = &[
     tags("peer.proto::Sizes", &[1..=2], &[]),
     tags("peer.proto::SizesReply", &[1..=7], &[]),
     tags("peer.proto::Moving", &[1..=3], &[]),
-    tags(
-        "peer.proto::NodeStateReply",
-        &[1..=7],
-        &[(8, Level::SEVENTEEN), (9, Level::SEVENTEEN)],
-    ),
+    tags("peer.proto::NodeStateReply", &[1..=7], &[(8, Level::SEVENTEEN), (9, Level::SEVENTEEN)]),
     tags("peer.proto::Failure", &[1..=2], &[]),
     tags("peer.proto::HelloRequest", &[1..=5], &[]),
     tags("peer.proto::HelloReply", &[1..=8], &[]),
@@ -64,21 +52,13 @@ pub(super) const PEERS: &[Tags] = &[
     tags(
         "peer.proto::SnapshotRequest",
         &[1..=9],
-        &[
-            (10, Level::SEVENTEEN),
-            (11, Level::SEVENTEEN),
-            (12, Level::SEVENTEEN),
-        ],
+        &[(10, Level::SEVENTEEN), (11, Level::SEVENTEEN), (12, Level::SEVENTEEN)],
     ),
     tags("peer.proto::HeldPayloads", &[1..=2], &[]),
     tags(
         "peer.proto::SnapshotChunk",
         &[1..=4],
-        &[
-            (5, Level::SEVENTEEN),
-            (6, Level::SEVENTEEN),
-            (7, Level::SEVENTEEN),
-        ],
+        &[(5, Level::SEVENTEEN), (6, Level::SEVENTEEN), (7, Level::SEVENTEEN)],
     ),
     tags("peer.proto::SnapshotRow", &[1..=2], &[(3, Level::SEVENTEEN)]),
 ];

@@ -68,11 +68,7 @@ pub(super) const SHARDS: &[Tags] = &[
     tags("command::buffer::Cursor", &[1..=6], &[]),
     tags("command::buffer::Failure", &[1..=2], &[]),
     tags("command::buffer::Buffer", &[1..=2], &[]),
-    tags(
-        "machine::shard::rows::MetaRecord",
-        &[1..=11],
-        &[(12, Level::ELEVEN)],
-    ),
+    tags("machine::shard::rows::MetaRecord", &[1..=11], &[(12, Level::ELEVEN)]),
     tags("machine::shard::records::Summary", &[1..=5], &[]),
     tags("machine::shard::throughput::Throughput", &[1..=3], &[]),
 ];

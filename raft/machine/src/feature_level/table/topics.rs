@@ -27,12 +27,7 @@ pub(super) const TOPICS: &[Tags] = &[
     tags(
         "command::topic::Subscription",
         &[1..=12, 20..=22],
-        &[
-            (13, Level::NINE),
-            (30, Level::NINE),
-            (31, Level::NINE),
-            (32, Level::SEVENTEEN),
-        ],
+        &[(13, Level::NINE), (30, Level::NINE), (31, Level::NINE), (32, Level::SEVENTEEN)],
     ),
     tags("command::topic::Replay", &[1..=2], &[]),
     tags("command::topic::Subscribe", &[1..=3], &[(8, Level::NINE)]),
@@ -44,10 +39,6 @@ pub(super) const TOPICS: &[Tags] = &[
     tags("command::topic::DeliveryFields", &[1..=11], &[]),
     tags("command::topic::DeliveryKind", &[0..=2], &[]),
     tags("command::topic::TopicAnswer", &[1..=5], &[]),
-    tags(
-        "command::topic::TopicRejection",
-        &[0..=4],
-        &[(8, Level::NINE), (10, Level::NINE)],
-    ),
+    tags("command::topic::TopicRejection", &[0..=4], &[(8, Level::NINE), (10, Level::NINE)]),
     tags("machine::topic::rows::MetaRecord", &[1..=11], &[]),
 ];

@@ -4,11 +4,8 @@ use super::{SET_LEVEL, Tags, tags};
 use crate::feature_level::Level;
 
 /// The operations of a video stream.
-pub(super) const VIDEO_OPS: Tags = tags(
-    "command::video::VideoOp",
-    &[2..=10, SET_LEVEL..=SET_LEVEL],
-    &[(41, Level::SEVENTEEN)],
-);
+pub(super) const VIDEO_OPS: Tags =
+    tags("command::video::VideoOp", &[2..=10, SET_LEVEL..=SET_LEVEL], &[(41, Level::SEVENTEEN)]);
 
 /// Their messages and rows.
 pub(super) const VIDEO: &[Tags] = &[

@@ -237,10 +237,7 @@ impl Backlog {
         }
         // Some were delayed when their payloads were written.
         self.freeze(touched.clone());
-        touched
-            .into_iter()
-            .filter_map(|s| Some((s, self.messages.get(s)?)))
-            .collect()
+        touched.into_iter().filter_map(|s| Some((s, self.messages.get(s)?))).collect()
     }
 
     /// The same messages in the other kind of line. A queue is of one kind for good, and a leader
@@ -262,9 +259,7 @@ impl Backlog {
             MessageState::Delayed(_) => &mut self.delayed,
             MessageState::InFlight(_) | MessageState::Leaving => &mut self.in_flight,
         };
-        *count = count
-            .checked_add_signed(difference)
-            .expect("each message is counted once");
+        *count = count.checked_add_signed(difference).expect("each message is counted once");
     }
 
     /// Removes up to `max` messages sent by `until`, oldest first, and returns their number.
@@ -286,10 +281,7 @@ impl Backlog {
         let in_order = self.in_order(self.ages.ranges()).peekable();
         let late = self.ages.late();
         let late = late.filter_map(|(_, sequence)| Some((sequence, self.get(sequence)?)));
-        let by_age = ByAge {
-            in_order,
-            late: late.peekable(),
-        };
+        let by_age = ByAge { in_order, late: late.peekable() };
         by_age.take_while(move |(_, message)| message.payload().sent() <= until)
     }
 
@@ -413,9 +405,8 @@ impl Backlog {
         while count < max
             && let Some(sequence) = self.timers.first_due(now)
         {
-            let state = redelay.map_or(MessageState::Ready, |redelay| {
-                self.after_due(sequence, now, redelay)
-            });
+            let state = redelay
+                .map_or(MessageState::Ready, |redelay| self.after_due(sequence, now, redelay));
             self.put(sequence, state);
             count += 1;
         }

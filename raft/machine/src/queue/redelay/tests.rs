@@ -38,9 +38,7 @@ fn delayed() -> Queue {
 fn with_deadline(queue: &Queue, until: u64) -> usize {
     let timers = queue.backlog.timers.due(Millis(u64::MAX));
     let states = timers.filter_map(|sequence| Some(queue.backlog.get(sequence)?.state()));
-    states
-        .filter(|state| *state == MessageState::Delayed(Millis(until)))
-        .count()
+    states.filter(|state| *state == MessageState::Delayed(Millis(until))).count()
 }
 
 #[test]
@@ -50,10 +48,7 @@ fn messages_get_a_longer_delay_in_portions_and_none_is_early() {
     assert_eq!(with_deadline(&queue, 61_000), PORTION);
     assert!(queue.has_much_due(Millis(2_000)), "a leader has to propose ticks");
     // What is left to do is part of the state.
-    let rows = queue
-        .all_rows()
-        .into_iter()
-        .map(|row| (row.key, row.value.encode()));
+    let rows = queue.all_rows().into_iter().map(|row| (row.key, row.value.encode()));
     queue = Queue::load(rows, Vec::new()).unwrap();
 
     // The old delay ends before anybody proposes one.
@@ -77,8 +72,5 @@ fn messages_get_a_shorter_delay_in_portions() {
     assert_eq!(queue.backlog.ready(), PORTION);
     // The latest settings count for all that are left.
     set_delay(&mut queue, 2_000, 7_000);
-    assert_eq!(
-        (with_deadline(&queue, 8_000), queue.backlog.ready()),
-        (100, 2 * PORTION)
-    );
+    assert_eq!((with_deadline(&queue, 8_000), queue.backlog.ready()), (100, 2 * PORTION));
 }

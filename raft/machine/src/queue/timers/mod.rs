@@ -67,10 +67,7 @@ impl Queue {
     /// When many cached replies or deduplication ids will have expired. A long backlog is never
     /// parked, so without ticks it would keep them.
     pub(super) fn windows_expire_at(&self) -> Option<Millis> {
-        let times = [
-            self.invocations.many_expire_at(),
-            self.deduplication.many_expire_at(),
-        ];
+        let times = [self.invocations.many_expire_at(), self.deduplication.many_expire_at()];
         times.into_iter().flatten().min()
     }
 
@@ -117,9 +114,7 @@ impl Timers {
 
     /// All messages whose time has come.
     pub(super) fn due(&self, now: Millis) -> impl Iterator<Item = u64> {
-        self.deadlines
-            .range(..=(now, u64::MAX))
-            .map(|(_, sequence)| *sequence)
+        self.deadlines.range(..=(now, u64::MAX)).map(|(_, sequence)| *sequence)
     }
 
     /// Timers from a bound to another, the earliest first.
@@ -144,9 +139,6 @@ impl Timers {
 
     /// The first deadline that is still to come.
     pub(super) fn next_after(&self, now: Millis) -> Option<Millis> {
-        self.deadlines
-            .range((now.after(Millis(1)), 0)..)
-            .next()
-            .map(|(deadline, _)| *deadline)
+        self.deadlines.range((now.after(Millis(1)), 0)..).next().map(|(deadline, _)| *deadline)
     }
 }

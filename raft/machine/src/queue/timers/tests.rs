@@ -15,21 +15,12 @@ const DUE: u64 = 1_000 + DELAY;
 
 fn delayed(fifo: bool) -> Queue {
     let mut queue = queue(DAY);
-    let configure = Configure {
-        version: 2,
-        fifo,
-        retention_ms: DAY,
-        ..Configure::default()
-    };
+    let configure = Configure { version: 2, fifo, retention_ms: DAY, ..Configure::default() };
     apply(&mut queue, 1_000, QueueOp::Configure(configure));
     let entries = (0..MESSAGES).map(|number| SendEntry {
         body: Bytes::from(number.to_string()),
         delay_ms: DELAY,
-        group: if fifo {
-            format!("g{}", number % 3)
-        } else {
-            String::new()
-        },
+        group: if fifo { format!("g{}", number % 3) } else { String::new() },
         deduplication_id: number.to_string(),
         ..SendEntry::default()
     });
@@ -76,16 +67,9 @@ fn a_fifo_group_keeps_its_order_while_some_of_it_is_overdue() {
 #[test]
 fn a_receipt_ends_with_its_timeout_though_the_message_is_overdue() {
     let (_, receipt) = delayed_and_held();
-    let entry = VisibilityEntry {
-        receipt: Some(receipt),
-        visibility_ms: 1_000,
-    };
-    let change = QueueOp::ChangeVisibility(ChangeVisibility {
-        entries: vec![entry],
-    });
-    let delete = QueueOp::Delete(Delete {
-        receipts: vec![receipt],
-    });
+    let entry = VisibilityEntry { receipt: Some(receipt), visibility_ms: 1_000 };
+    let change = QueueOp::ChangeVisibility(ChangeVisibility { entries: vec![entry] });
+    let delete = QueueOp::Delete(Delete { receipts: vec![receipt] });
     for (op, outcome) in [(change, Outcome::NotInFlight), (delete, Outcome::ReceiptExpired)] {
         let (mut queue, _) = delayed_and_held();
         let answer = apply(&mut queue, DUE, op);
@@ -102,12 +86,8 @@ fn a_receipt_ends_with_its_timeout_though_the_message_is_overdue() {
 
 /// Receives one message.
 fn attempt(queue: &mut Queue, now_ms: u64) -> Receipt {
-    let receive = Receive {
-        max: 1,
-        visibility_ms: DELAY,
-        attempt: "a".into(),
-        ..Receive::default()
-    };
+    let receive =
+        Receive { max: 1, visibility_ms: DELAY, attempt: "a".into(), ..Receive::default() };
     match apply(queue, now_ms, QueueOp::Receive(receive)) {
         QueueAnswer::Received(received) => received.messages[0].receipt.unwrap(),
         other => panic!("{other:?}"),
@@ -117,11 +97,8 @@ fn attempt(queue: &mut Queue, now_ms: u64) -> Receipt {
 /// One more message is in flight until the others are due, but its turn comes after theirs.
 fn delayed_and_held() -> (Queue, Receipt) {
     let mut queue = delayed(true);
-    let entry = SendEntry {
-        group: "held".into(),
-        deduplication_id: "held".into(),
-        ..SendEntry::default()
-    };
+    let entry =
+        SendEntry { group: "held".into(), deduplication_id: "held".into(), ..SendEntry::default() };
     let entries = vec![entry];
     apply(&mut queue, 1_000, QueueOp::Send(Send { entries }));
     let receipt = attempt(&mut queue, 1_000);

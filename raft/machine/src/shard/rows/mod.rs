@@ -95,12 +95,7 @@ impl Shard {
 
     pub(super) fn cursor(&self) -> ScanCursor {
         let blocks = self.blocks.saved_end();
-        ScanCursor::of(vec![
-            self.invocations.saved_end(),
-            blocks,
-            blocks,
-            self.objects.saved_end(),
-        ])
+        ScanCursor::of(vec![self.invocations.saved_end(), blocks, blocks, self.objects.saved_end()])
     }
 
     pub(super) fn read_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {

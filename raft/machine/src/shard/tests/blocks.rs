@@ -53,12 +53,8 @@ fn memory_and_rows_do_not_grow_with_records() {
     let everything = indexes(&shard, 1_000, 0);
     assert!(everything.into_iter().eq(0..100_000));
     let has_all = |from| {
-        let question = ReadRecords {
-            from,
-            records_max: 10,
-            bytes_max: u64::MAX,
-            ..ReadRecords::default()
-        };
+        let question =
+            ReadRecords { from, records_max: 10, bytes_max: u64::MAX, ..ReadRecords::default() };
         let found = shard.as_shard().unwrap().read(&question, Millis(1_000));
         found.has_all()
     };
@@ -93,12 +89,8 @@ fn large_records_take_no_answer_beyond_ten_mebibytes() {
     let mut shard = shard(1_000_000);
     put(&mut shard, 10, &[4 << 20, 4 << 20, 4 << 20, 10 << 20]);
     let next = |from| {
-        let question = ReadRecords {
-            from,
-            records_max: 10,
-            bytes_max: 9 << 20,
-            ..ReadRecords::default()
-        };
+        let question =
+            ReadRecords { from, records_max: 10, bytes_max: 9 << 20, ..ReadRecords::default() };
         read(&shard, 10, question).next
     };
     assert_eq!([0, 2, 3].map(next), [2, 3, 4]);

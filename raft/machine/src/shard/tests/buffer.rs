@@ -10,26 +10,12 @@ fn entries(stages: &[Stage], count: usize) -> Entries {
         partition_key: Stage::mark(stages.iter().copied()).into(),
         data: vec![0; BYTES as usize].into(),
     };
-    Entries {
-        records: vec![record; count],
-        are_envelopes: false,
-    }
+    Entries { records: vec![record; count], are_envelopes: false }
 }
 
 fn finish(stage: Stage, revision: u64, end: u64, records: u64, results: Entries) -> ShardOp {
-    let done = Some(Portion {
-        end,
-        end_ms: 1,
-        records,
-        bytes: records * BYTES,
-    });
-    ShardOp::Advance(Advance {
-        stage: stage.into(),
-        revision,
-        done,
-        intent: Bytes::new(),
-        results,
-    })
+    let done = Some(Portion { end, end_ms: 1, records, bytes: records * BYTES });
+    ShardOp::Advance(Advance { stage: stage.into(), revision, done, intent: Bytes::new(), results })
 }
 
 #[test]
@@ -56,12 +42,7 @@ fn a_repeated_import_adds_only_new_records() {
     let mut buffer = Machine::new(MachineKind::Shard);
     for numbers in [vec![1, 2], vec![2, 5], vec![1, 2]] {
         let entries = entries(&[Stage::Delivery], 2);
-        let import = Import {
-            origin: 7,
-            ended_before: 0,
-            numbers,
-            entries,
-        };
+        let import = Import { origin: 7, ended_before: 0, numbers, entries };
         apply(&mut buffer, 1, b"", ShardOp::Import(import));
         buffer = reloaded(&buffer);
     }

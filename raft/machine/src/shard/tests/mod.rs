@@ -20,19 +20,12 @@ pub(super) fn shard(retention_ms: u64) -> Machine {
 }
 
 fn configure(shard: &mut Machine, now_ms: u64, version: u64, retention_ms: u64) {
-    let settings = Configure {
-        version,
-        retention_ms,
-        ..Configure::default()
-    };
+    let settings = Configure { version, retention_ms, ..Configure::default() };
     apply(shard, now_ms, b"", ShardOp::Configure(settings));
 }
 
 fn reply(shard: &mut Machine, now_ms: u64, invocation: &'static [u8], op: ShardOp) -> Reply {
-    let command = ShardCommand {
-        invocation: Bytes::from_static(invocation),
-        op: Some(op),
-    };
+    let command = ShardCommand { invocation: Bytes::from_static(invocation), op: Some(op) };
     let mut replies = shard.apply(&Batch {
         now_ms,
         seed: now_ms,
@@ -61,9 +54,7 @@ fn records_of(sizes: &[usize]) -> PutRecords {
         partition_key: "k".to_owned(),
         data: vec![b'a' + (size % 26) as u8; *size].into(),
     });
-    PutRecords {
-        entries: entries.collect(),
-    }
+    PutRecords { entries: entries.collect() }
 }
 
 fn read(shard: &Machine, now_ms: u64, question: ReadRecords) -> Records {
@@ -73,12 +64,8 @@ fn read(shard: &Machine, now_ms: u64, question: ReadRecords) -> Records {
 
 /// The indexes of all records from one on.
 fn indexes(shard: &Machine, now_ms: u64, from: u64) -> Vec<u64> {
-    let everything = ReadRecords {
-        from,
-        records_max: u32::MAX,
-        bytes_max: u64::MAX,
-        ..ReadRecords::default()
-    };
+    let everything =
+        ReadRecords { from, records_max: u32::MAX, bytes_max: u64::MAX, ..ReadRecords::default() };
     let found = read(shard, now_ms, everything).records;
     found.iter().map(|record| record.index).collect()
 }
@@ -103,53 +90,27 @@ fn reloaded(shard: &Machine) -> Machine {
 fn records_are_read_in_their_order_from_any_place() {
     let mut shard = shard(1_000);
     let placed = put(&mut shard, 10, &[1, 2, 3]);
-    assert_eq!(
-        (placed.first, placed.arrived_ms, &placed.numbers[..]),
-        (0, 10, &[0, 1, 2][..])
-    );
+    assert_eq!((placed.first, placed.arrived_ms, &placed.numbers[..]), (0, 10, &[0, 1, 2][..]));
     assert_eq!(put(&mut shard, 20, &[4]).first, 3);
-    let question = ReadRecords {
-        from: 1,
-        records_max: 2,
-        bytes_max: 100,
-        ..ReadRecords::default()
-    };
+    let question =
+        ReadRecords { from: 1, records_max: 2, bytes_max: 100, ..ReadRecords::default() };
     let found = read(&shard, 20, question);
     let sizes: Vec<usize> = found.records.iter().map(|record| record.data.len()).collect();
-    assert_eq!(
-        (&sizes[..], found.next, found.next_arrived_ms),
-        (&[2, 3][..], 3, 20)
-    );
+    assert_eq!((&sizes[..], found.next, found.next_arrived_ms), (&[2, 3][..], 3, 20));
     assert_eq!(found.records[0].partition_key, "k");
     // The first record that reaches the limit is the last one.
-    let few_bytes = ReadRecords {
-        records_max: 9,
-        bytes_max: 4,
-        ..question
-    };
+    let few_bytes = ReadRecords { records_max: 9, bytes_max: 4, ..question };
     assert_eq!(read(&shard, 20, few_bytes).next, 3);
-    let none = ReadRecords {
-        bytes_max: 0,
-        ..few_bytes
-    };
+    let none = ReadRecords { bytes_max: 0, ..few_bytes };
     assert_eq!(read(&shard, 20, none).next, 2);
     // The end, and behind it.
     for (from, next) in [(4, 4), (9, 9)] {
         let found = read(&shard, 20, ReadRecords { from, ..question });
-        assert_eq!(
-            (found.records.len(), found.next, found.next_arrived_ms),
-            (0, next, 0)
-        );
+        assert_eq!((found.records.len(), found.next, found.next_arrived_ms), (0, next, 0));
     }
-    let since = ReadRecords {
-        since_ms: 11,
-        ..question
-    };
+    let since = ReadRecords { since_ms: 11, ..question };
     assert_eq!(read(&shard, 20, since).records[0].index, 3);
-    let future = ReadRecords {
-        since_ms: 21,
-        ..question
-    };
+    let future = ReadRecords { since_ms: 21, ..question };
     assert_eq!(read(&shard, 20, future).next, 4);
 }
 
@@ -175,13 +136,7 @@ fn with_no_records_asked_for_there_is_only_the_span() {
     let mut shard = shard(1_000);
     put(&mut shard, 10, &[1, 2, 3]);
     let found = read(&shard, 15, ReadRecords::default());
-    let expected = Span {
-        first: 0,
-        end: 3,
-        last_arrived_ms: 10,
-        is_closed: false,
-        now_ms: 15,
-    };
+    let expected = Span { first: 0, end: 3, last_arrived_ms: 10, is_closed: false, now_ms: 15 };
     assert_eq!((found.records.len(), found.span), (0, Some(expected)));
 }
 
@@ -197,10 +152,7 @@ fn a_repeated_call_puts_nothing_and_is_answered_as_before() {
     let mut shard = reloaded(&shard);
     assert_eq!(put(&mut shard, 20, &[1; 16]), first);
     assert_eq!(recall(&mut shard, 20, &[1; 16]), first);
-    assert_eq!(
-        recall(&mut shard, 20, &[2; 16]),
-        ShardAnswer::Placed(Placed::default())
-    );
+    assert_eq!(recall(&mut shard, 20, &[2; 16]), ShardAnswer::Placed(Placed::default()));
     assert_eq!(span(&shard, 20).end, 2);
 
     // A closed shard still knows what it has taken, and takes no more.
@@ -212,10 +164,7 @@ fn a_repeated_call_puts_nothing_and_is_answered_as_before() {
     assert_eq!(put(&mut shard, 40, &[1; 16]), first);
     let closed = ShardAnswer::Rejected(ShardRejection::Closed.into());
     assert_eq!(put(&mut shard, 40, &[2; 16]), closed);
-    assert_eq!(
-        recall(&mut shard, 40, &[2; 16]),
-        ShardAnswer::Placed(Placed::default())
-    );
+    assert_eq!(recall(&mut shard, 40, &[2; 16]), ShardAnswer::Placed(Placed::default()));
     let again = apply(&mut shard, 30, b"", ShardOp::Close(CloseShard {}));
     assert_eq!(again, ShardAnswer::Span(Span { now_ms: 40, ..last }));
 }
@@ -223,13 +172,8 @@ fn a_repeated_call_puts_nothing_and_is_answered_as_before() {
 #[test]
 fn what_belongs_into_no_log_changes_nothing() {
     let mut shard = shard(1_000);
-    let long_key = RecordEntry {
-        partition_key: "k".repeat(1 << 16),
-        ..RecordEntry::default()
-    };
-    let put = PutRecords {
-        entries: vec![long_key],
-    };
+    let long_key = RecordEntry { partition_key: "k".repeat(1 << 16), ..RecordEntry::default() };
+    let put = PutRecords { entries: vec![long_key] };
     for op in [ShardOp::Read(ReadRecords::default()), ShardOp::Put(put)] {
         let reply = reply(&mut shard, 10, b"", op);
         assert!(matches!(reply, Reply::Unintelligible), "{reply:?}");

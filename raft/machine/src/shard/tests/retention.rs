@@ -24,10 +24,7 @@ fn records_that_are_too_old_are_hidden_and_dropped_with_their_block() {
     assert_eq!(indexes(&shard, 1_009, 0), [0, 1, 2, 3, 4]);
     assert_eq!(indexes(&shard, 1_010, 0), [1, 2, 3, 4]);
     // The first record is hidden, and the span says where its block begins.
-    assert_eq!(
-        (span(&shard, 1_010).first, has_expired(&shard, 1_010)),
-        (0, false)
-    );
+    assert_eq!((span(&shard, 1_010).first, has_expired(&shard, 1_010)), (0, false));
     assert_eq!((span(&shard, 1_020).first, has_expired(&shard, 1_020)), (2, true));
     let before = shard.message_bytes();
     expire(&mut shard, 1_020);
@@ -36,10 +33,7 @@ fn records_that_are_too_old_are_hidden_and_dropped_with_their_block() {
     let mut shard = reloaded(&shard);
     // In the open block, the first record is known exactly.
     expire(&mut shard, 1_040);
-    assert_eq!(
-        (span(&shard, 1_040).first, has_expired(&shard, 1_040)),
-        (4, false)
-    );
+    assert_eq!((span(&shard, 1_040).first, has_expired(&shard, 1_040)), (4, false));
     assert_eq!(indexes(&shard, 1_040, 0), [4]);
     expire(&mut shard, 1_050);
     assert_eq!((shard.message_bytes(), shard.memory_bytes()), (0, 0));
@@ -52,11 +46,8 @@ fn records_that_are_too_old_are_hidden_and_dropped_with_their_block() {
 #[test]
 fn the_oldest_blocks_beyond_a_limit_of_bytes_are_dropped() {
     let mut shard = shard(1_000);
-    let settings = Configure {
-        version: 2,
-        bytes_max: 5 * LARGE as u64 / 2,
-        ..Configure::default()
-    };
+    let settings =
+        Configure { version: 2, bytes_max: 5 * LARGE as u64 / 2, ..Configure::default() };
     apply(&mut shard, 10, b"", ShardOp::Configure(settings));
     for _ in 0..5 {
         put(&mut shard, 10, &[LARGE]);
@@ -145,9 +136,5 @@ fn an_idle_shard_can_be_parked_until_a_block_is_too_old() {
     assert_eq!(shard.parked_messages(Millis(100_020)), None);
     let mut new = Machine::new(MachineKind::Shard);
     put(&mut new, 10, &[1]);
-    assert_eq!(
-        new.parked_messages(Millis(10)),
-        None,
-        "it does not know its settings"
-    );
+    assert_eq!(new.parked_messages(Millis(10)), None, "it does not know its settings");
 }

@@ -70,10 +70,7 @@ fn a_call_that_found_no_room_may_find_some_later() {
 fn small_records_do_not_starve_one_that_exceeds_the_limit() {
     let mut shard = limited(0, 10);
     assert_eq!(put(&mut shard, 5_000, &[1, 24, 1]).numbers, [0, 1]);
-    assert!(
-        put(&mut shard, 6_000, &[24]).numbers.is_empty(),
-        "its excess counts"
-    );
+    assert!(put(&mut shard, 6_000, &[24]).numbers.is_empty(), "its excess counts");
 }
 
 #[test]
@@ -94,11 +91,7 @@ fn envelopes_need_level_10_keep_their_mark_and_count_by_their_plain_size() {
     shard.perform(Millis(1_000), b"", envelopes);
     // The same bytes from a client are plain, and count in full.
     shard.perform(Millis(2_000), b"", ShardOp::Put(put));
-    let all = ReadRecords {
-        records_max: 9,
-        bytes_max: u64::MAX,
-        ..ReadRecords::default()
-    };
+    let all = ReadRecords { records_max: 9, bytes_max: u64::MAX, ..ReadRecords::default() };
     let read = shard.read(&all, Millis(2_000)).read().unwrap().records;
     let found = read.iter().map(|record| (record.is_envelope, record.data.len()));
     assert_eq!(Vec::from_iter(found), [(true, 250), (true, 250), (false, 250)]);

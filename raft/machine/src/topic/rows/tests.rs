@@ -67,10 +67,7 @@ fn subscriptions_that_exclude_each_other_are_rejected() {
     let (_, first) = &rows[rows.iter().position(|(key, _)| *key == second).unwrap() - 1];
     let id = Subscription::decode(first.clone()).unwrap().id;
     let (_, value) = rows.iter_mut().find(|(key, _)| *key == second).unwrap();
-    let damaged = Subscription {
-        id,
-        ..Subscription::decode(value.clone()).unwrap()
-    };
+    let damaged = Subscription { id, ..Subscription::decode(value.clone()).unwrap() };
     *value = damaged.encode_to_vec().into();
     assert_damaged(load(rows));
 }

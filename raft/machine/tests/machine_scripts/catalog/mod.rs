@@ -54,10 +54,7 @@ pub(crate) struct Script {
 
 impl Script {
     pub(crate) fn new() -> Script {
-        Script {
-            machine: Machine::new(MachineKind::Catalog),
-            now: 0,
-        }
+        Script { machine: Machine::new(MachineKind::Catalog), now: 0 }
     }
 
     fn catalog(&self) -> &Catalog {
@@ -65,15 +62,10 @@ impl Script {
     }
 
     fn perform(&mut self, invocation: Bytes, op: CatalogOp) -> Vec<String> {
-        let command = CatalogCommand {
-            invocation,
-            op: Some(op),
-        };
+        let command = CatalogCommand { invocation, op: Some(op) };
         let reply = apply(&mut self.machine, self.now, command.encode_to_vec());
         let told = match reply.message::<CatalogReply>() {
-            Some(CatalogReply {
-                answer: Some(answer),
-            }) => tell(answer.clone()),
+            Some(CatalogReply { answer: Some(answer) }) => tell(answer.clone()),
             _ => format!("{reply:?}"),
         };
         vec![told]
@@ -83,17 +75,13 @@ impl Script {
         let prefix = line.value("prefix").unwrap_or("");
         let first = ops::key(prefix);
         let queues = self.catalog().resources(&first, line.value("after"));
-        queues
-            .filter_map(|queue| Some(queue.key.as_ref()?.name.clone()))
-            .collect()
+        queues.filter_map(|queue| Some(queue.key.as_ref()?.name.clone())).collect()
     }
 
     fn closings(&self) -> Vec<String> {
         let nodes = (1..10).map(|node| (node, self.catalog().to_close(node).collect::<Vec<u64>>()));
         let waiting = nodes.filter(|(_, groups)| !groups.is_empty());
-        waiting
-            .map(|(node, groups)| format!("n{node} is to close {groups:?}"))
-            .collect()
+        waiting.map(|(node, groups)| format!("n{node} is to close {groups:?}")).collect()
     }
 
     fn groups(&self) -> Vec<String> {
@@ -106,10 +94,8 @@ impl Script {
 
     fn placement(&self) -> Vec<String> {
         let groups = self.catalog().groups().map(|group| {
-            let mut told = format!(
-                "g{} version {} on {:?}",
-                group.group_id, group.version, group.replicas
-            );
+            let mut told =
+                format!("g{} version {} on {:?}", group.group_id, group.version, group.replicas);
             if !group.is_settled() {
                 told += &format!(" members {:?}", group.members);
             }
@@ -127,11 +113,7 @@ impl Script {
     fn nodes(&self) -> Vec<String> {
         let nodes = self.catalog().nodes();
         let told = nodes.map(|node| {
-            let drains = if self.catalog().drains(node.node_id) {
-                ", drains"
-            } else {
-                ""
-            };
+            let drains = if self.catalog().drains(node.node_id) { ", drains" } else { "" };
             format!("{} at {:?}{drains}", node.node_id, node.peer_address)
         });
         told.collect()

@@ -31,21 +31,12 @@ pub(super) fn cluster_op(line: &Line) -> Option<CatalogOp> {
             node_id: number(line.words()[0]),
             drain: line.verb == "drain",
         }),
-        "raise" => CatalogOp::RaiseLevel(RaiseLevel {
-            to: number(line.words()[0]) as u32,
-        }),
-        "remove" => CatalogOp::RemoveNode(RemoveNode {
-            node_id: number(line.words()[0]),
-        }),
+        "raise" => CatalogOp::RaiseLevel(RaiseLevel { to: number(line.words()[0]) as u32 }),
+        "remove" => CatalogOp::RemoveNode(RemoveNode { node_id: number(line.words()[0]) }),
         "place" => CatalogOp::MoveGroup(MoveGroup {
             group_id: number(line.words()[0]),
             version: line.number("version").unwrap_or(0),
-            replicas: line
-                .value("on")
-                .unwrap_or("")
-                .split_terminator(',')
-                .map(number)
-                .collect(),
+            replicas: line.value("on").unwrap_or("").split_terminator(',').map(number).collect(),
         }),
         "settle" => CatalogOp::SettleGroup(SettleGroup {
             group_id: number(line.words()[0]),
@@ -62,9 +53,7 @@ pub(super) fn cluster_op(line: &Line) -> Option<CatalogOp> {
             epoch: line.number("epoch").unwrap_or(1),
             begins_empty: line.words().contains(&"empty"),
         }),
-        "epoch" => CatalogOp::EnterEpoch(EnterEpoch {
-            epoch: number(line.words()[0]),
-        }),
+        "epoch" => CatalogOp::EnterEpoch(EnterEpoch { epoch: number(line.words()[0]) }),
         _ => return None,
     })
 }
@@ -146,9 +135,7 @@ pub(super) fn node(line: &Line) -> CatalogOp {
 pub(super) fn attributes(line: &Line) -> BTreeMap<String, String> {
     let pairs = line.words().iter().filter_map(|word| word.split_once('='));
     let pairs = pairs.filter(|(name, _)| name.starts_with(char::is_uppercase));
-    pairs
-        .map(|(name, value)| (name.to_owned(), value.to_owned()))
-        .collect()
+    pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
 }
 
 /// The words after the queue's name, but for `max=` and `call=`.
@@ -159,9 +146,7 @@ fn rest<'a>(line: &'a Line) -> impl Iterator<Item = &'a str> {
 
 pub(super) fn tags(line: &Line) -> BTreeMap<String, String> {
     let pairs = rest(line).filter_map(|word| word.split_once('='));
-    pairs
-        .map(|(key, value)| (key.to_owned(), value.to_owned()))
-        .collect()
+    pairs.map(|(key, value)| (key.to_owned(), value.to_owned())).collect()
 }
 
 fn permit(line: &Line) -> CatalogOp {
@@ -211,11 +196,7 @@ fn create(line: &Line) -> CatalogOp {
         partitions: line.number("partitions").unwrap_or(1) as u32,
         replicas: line.number("replicas").unwrap_or(3) as u32,
         candidates: numbers(line.value("there")),
-        quotas: line
-            .number("quota")
-            .map(|max| (Quota::Queues.into(), max))
-            .into_iter()
-            .collect(),
+        quotas: line.number("quota").map(|max| (Quota::Queues.into(), max)).into_iter().collect(),
         stream: None,
         skips_cooldown: line.words().contains(&"no-cooldown"),
     })
@@ -228,13 +209,9 @@ fn transact(line: &Line) -> CatalogOp {
     };
     let list = |name| line.value(name).unwrap_or("").split_terminator(',');
     let reads = list("read").filter_map(|read| read.split_once('@'));
-    let reads = reads.map(|(name, version)| RecordRead {
-        key: Some(user(name)),
-        version: number(version),
-    });
-    let padding = line
-        .number("bytes")
-        .map(|bytes| ("x".repeat(bytes as usize), String::new()));
+    let reads =
+        reads.map(|(name, version)| RecordRead { key: Some(user(name)), version: number(version) });
+    let padding = line.number("bytes").map(|bytes| ("x".repeat(bytes as usize), String::new()));
     let puts = Vec::from_iter(list("put").map(|name| ResourceRecord {
         key: Some(user(name)),
         attributes: attributes(line),
@@ -256,8 +233,5 @@ fn transact(line: &Line) -> CatalogOp {
 
 /// Numbers such as `1,2`.
 fn numbers(text: Option<&str>) -> Vec<u64> {
-    text.into_iter()
-        .flat_map(|text| text.split(','))
-        .map(number)
-        .collect()
+    text.into_iter().flat_map(|text| text.split(',')).map(number).collect()
 }

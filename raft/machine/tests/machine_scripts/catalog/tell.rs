@@ -32,16 +32,10 @@ pub(super) fn tell_task(task: &MoveTask) -> String {
 
 pub(super) fn tell_queue(queue: &ResourceRecord) -> String {
     let name = queue.key.clone().unwrap_or_default().name;
-    let attributes: Vec<String> = queue
-        .attributes
-        .iter()
-        .map(|(name, value)| format!("{name}={value}"))
-        .collect();
-    let tags = if queue.tags.is_empty() {
-        String::new()
-    } else {
-        format!(" tags {:?}", queue.tags)
-    };
+    let attributes: Vec<String> =
+        queue.attributes.iter().map(|(name, value)| format!("{name}={value}")).collect();
+    let tags =
+        if queue.tags.is_empty() { String::new() } else { format!(" tags {:?}", queue.tags) };
     let growths = queue.growths.iter();
     let growths: String = growths
         .map(|growth| format!(" beyond {} at {}", growth.partitions, growth.at_ms))

@@ -70,10 +70,7 @@ impl Script {
     }
 
     fn perform(&mut self, invocation: Bytes, op: QueueOp) -> Vec<String> {
-        let command = QueueCommand {
-            invocation,
-            op: Some(op),
-        };
+        let command = QueueCommand { invocation, op: Some(op) };
         let batch = Batch {
             remember_bytes: self.remember_bytes,
             ..batch(self.now, command.encode_to_vec())
@@ -81,9 +78,7 @@ impl Script {
         let mut replies = self.machine.apply(&batch);
         let reply = replies.pop().expect("one reply for one command");
         match reply.message::<QueueReply>() {
-            Some(QueueReply {
-                answer: Some(answer),
-            }) => self.tell(answer.clone()),
+            Some(QueueReply { answer: Some(answer) }) => self.tell(answer.clone()),
             _ => vec![format!("{reply:?}")],
         }
     }
@@ -94,11 +89,9 @@ impl Script {
             QueueAnswer::Received(received) if received.messages.is_empty() => {
                 vec!["nothing".into()]
             }
-            QueueAnswer::Received(received) => received
-                .messages
-                .iter()
-                .map(|message| self.tell_delivered(message))
-                .collect(),
+            QueueAnswer::Received(received) => {
+                received.messages.iter().map(|message| self.tell_delivered(message)).collect()
+            }
             QueueAnswer::Outcomes(answer) if answer.outcomes.is_empty() => vec!["ok".into()],
             QueueAnswer::Outcomes(answer) => answer.outcomes.into_iter().map(outcome).collect(),
             QueueAnswer::Claimed(claimed) => {
@@ -151,9 +144,7 @@ impl Script {
     fn look(&self) -> String {
         let (queue, now) = (self.queue(), Millis(self.now));
         let counts = queue.counts(now);
-        let next = queue
-            .next_change(now)
-            .map_or("never".into(), |next| next.to_string());
+        let next = queue.next_change(now).map_or("never".into(), |next| next.to_string());
         assert_eq!(queue.has_visible(now), queue.visible_count(now) > 0);
         format!(
             "visible {} in flight {} delayed {}; receivable {}; next change {next}",
@@ -170,10 +161,7 @@ impl Script {
         assert_eq!(self.queue().has_outgoing(), !outbox.is_empty());
         let told = outbox.iter().zip(&messages).map(|(entry, message)| {
             let body = String::from_utf8_lossy(&message.body);
-            let edit = entry
-                .redriven
-                .as_ref()
-                .and_then(|redriven| redriven.edit.as_ref());
+            let edit = entry.redriven.as_ref().and_then(|redriven| redriven.edit.as_ref());
             let edit = edit.map_or(String::new(), |edit| format!(", edit={}", edit.body.len()));
             format!(
                 "{}: #{} {body:?} to {}, received {}{edit}",
@@ -205,32 +193,14 @@ impl Script {
 
     /// Brings `count` messages in flight, a multiple of ten.
     fn fill(&mut self, count: u64) {
-        let entries = vec![
-            SendEntry {
-                body: "x".into(),
-                ..SendEntry::default()
-            };
-            10
-        ];
-        let receive = Receive {
-            max: 10,
-            visibility_ms: span("1h"),
-            ..Receive::default()
-        };
+        let entries = vec![SendEntry { body: "x".into(), ..SendEntry::default() }; 10];
+        let receive = Receive { max: 10, visibility_ms: span("1h"), ..Receive::default() };
         let ops = [QueueOp::Send(Send { entries }), QueueOp::Receive(receive)];
-        let commands = ops.map(|op| QueueCommand {
-            invocation: Bytes::new(),
-            op: Some(op),
-        });
+        let commands = ops.map(|op| QueueCommand { invocation: Bytes::new(), op: Some(op) });
         let commands: Vec<Bytes> = commands.iter().map(|c| c.encode_to_vec().into()).collect();
         let all = (0..count / 10).flat_map(|_| commands.clone());
         let commands = all.collect();
-        self.machine.apply(&Batch {
-            now_ms: self.now,
-            seed: 1,
-            commands,
-            ..Batch::default()
-        });
+        self.machine.apply(&Batch { now_ms: self.now, seed: 1, commands, ..Batch::default() });
     }
 
     /// The answer to a line that is no command to the queue.
@@ -242,10 +212,7 @@ impl Script {
             }
             "stats" => {
                 let stats = self.queue().stats(Millis(self.now), usize::MAX);
-                vec![format!(
-                    "expired {}, oldest {:?}",
-                    stats.expired, stats.oldest_sent
-                )]
+                vec![format!("expired {}, oldest {:?}", stats.expired, stats.oldest_sent)]
             }
             "remember" => {
                 self.remember_bytes = number(line.words()[0]);

@@ -37,9 +37,7 @@ pub(super) fn op(line: &Line) -> QueueOp {
                 })
                 .collect(),
         }),
-        "set-level" => QueueOp::SetLevel(SetLevel {
-            to: number(line.words()[0]) as u32,
-        }),
+        "set-level" => QueueOp::SetLevel(SetLevel { to: number(line.words()[0]) as u32 }),
         "acknowledge" => QueueOp::Acknowledge(Acknowledge {
             target: number(line.words()[0]),
             up_to: line.number("up-to").expect("a number"),
@@ -52,19 +50,13 @@ pub(super) fn op(line: &Line) -> QueueOp {
             messages: moved(line).collect(),
             close: line.words().contains(&"close"),
         }),
-        "delete" => QueueOp::Delete(Delete {
-            receipts: receipts(line).collect(),
-        }),
-        "visibility" => QueueOp::ChangeVisibility(ChangeVisibility {
-            entries: visibilities(line),
-        }),
+        "delete" => QueueOp::Delete(Delete { receipts: receipts(line).collect() }),
+        "visibility" => QueueOp::ChangeVisibility(ChangeVisibility { entries: visibilities(line) }),
         "undo" => QueueOp::UndoReceive(UndoReceive {
             entries: visibilities(line),
             attempt: line.value("attempt").unwrap_or_default().to_owned(),
         }),
-        "purge" => QueueOp::Purge(Purge {
-            forced: line.words().contains(&"forced"),
-        }),
+        "purge" => QueueOp::Purge(Purge { forced: line.words().contains(&"forced") }),
         verb => panic!("no such verb: {verb}"),
     }
 }
@@ -87,10 +79,9 @@ fn select(line: &Line) -> QueueOp {
         Some(SelectEntry {
             sequence: sequence.parse().ok()?,
             target: target.parse().ok(),
-            edit: line.number("edit").map(|bytes| Edit {
-                body: vec![b'e'; bytes as usize],
-                ..Edit::default()
-            }),
+            edit: line
+                .number("edit")
+                .map(|bytes| Edit { body: vec![b'e'; bytes as usize], ..Edit::default() }),
         })
     });
     QueueOp::Select(Select {
@@ -126,10 +117,7 @@ fn accept(line: &Line) -> QueueOp {
 
 pub(super) fn moved(line: &Line) -> impl Iterator<Item = Moved> {
     let pairs = line.words().iter().filter_map(|word| word.split_once('='));
-    pairs.map(|(sequence, target)| Moved {
-        sequence: number(sequence),
-        target: number(target),
-    })
+    pairs.map(|(sequence, target)| Moved { sequence: number(sequence), target: number(target) })
 }
 
 fn uuid(body: &str) -> Bytes {
@@ -159,9 +147,7 @@ fn send(line: &Line) -> QueueOp {
         group: value(words, "group").unwrap_or("").to_owned(),
         deduplication_id: value(words, "dedup").unwrap_or("").to_owned(),
     });
-    QueueOp::Send(Send {
-        entries: entries.collect(),
-    })
+    QueueOp::Send(Send { entries: entries.collect() })
 }
 
 pub(super) fn many(line: &Line) -> QueueOp {
@@ -173,37 +159,23 @@ pub(super) fn many(line: &Line) -> QueueOp {
         group: line.value("group").unwrap_or("").to_owned(),
         deduplication_id: format!("many-{number}"),
     });
-    QueueOp::Send(Send {
-        entries: entries.collect(),
-    })
+    QueueOp::Send(Send { entries: entries.collect() })
 }
 
 fn receipts(line: &Line) -> impl Iterator<Item = Receipt> {
-    line.words()
-        .iter()
-        .filter(|word| !word.starts_with("call="))
-        .map(|word| receipt(word))
+    line.words().iter().filter(|word| !word.starts_with("call=")).map(|word| receipt(word))
 }
 
 pub(super) fn receipt(text: &str) -> Receipt {
     let (sequence, delivery) = text.split_once('.').expect("sequence.delivery");
-    Receipt {
-        sequence: number(sequence),
-        delivery: number(delivery) as u32,
-    }
+    Receipt { sequence: number(sequence), delivery: number(delivery) as u32 }
 }
 
 fn visibilities(line: &Line) -> Vec<VisibilityEntry> {
-    let words = line
-        .words()
-        .iter()
-        .filter(|word| word.starts_with(char::is_numeric));
+    let words = line.words().iter().filter(|word| word.starts_with(char::is_numeric));
     let entries = words.map(|word| {
         let (text, timeout) = word.split_once('=').expect("receipt=timeout");
-        VisibilityEntry {
-            receipt: Some(receipt(text)),
-            visibility_ms: span(timeout),
-        }
+        VisibilityEntry { receipt: Some(receipt(text)), visibility_ms: span(timeout) }
     });
     entries.collect()
 }

@@ -140,9 +140,7 @@ impl SnapshotSender {
     /// Whether the receiver has advanced past the snapshot.
     pub(crate) fn has_gone_on(&self) -> bool {
         let core = self.core.lock();
-        core.sealed
-            .as_ref()
-            .is_some_and(|meta| core.needs > next_after(meta))
+        core.sealed.as_ref().is_some_and(|meta| core.needs > next_after(meta))
     }
 
     /// The receiver's log reaches to before this index.

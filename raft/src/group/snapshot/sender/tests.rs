@@ -22,10 +22,7 @@ struct Life {
 
 impl Life {
     fn new() -> Life {
-        let mut life = Life {
-            replica: Replica::empty(MachineKind::Queue),
-            next: 0,
-        };
+        let mut life = Life { replica: Replica::empty(MachineKind::Queue), next: 0 };
         life.apply(QueueOp::Configure(Configure {
             version: 1,
             retention_ms: 60_000,
@@ -35,10 +32,7 @@ impl Life {
     }
 
     fn apply(&mut self, op: QueueOp) {
-        let command = QueueCommand {
-            invocation: Bytes::new(),
-            op: Some(op),
-        };
+        let command = QueueCommand { invocation: Bytes::new(), op: Some(op) };
         let batch = Batch {
             now_ms: 1_000 + self.next,
             seed: self.next,
@@ -58,9 +52,7 @@ impl Life {
             body: Bytes::from(format!("message {}", self.next)),
             ..SendEntry::default()
         };
-        self.apply(QueueOp::Send(Send {
-            entries: vec![entry],
-        }));
+        self.apply(QueueOp::Send(Send { entries: vec![entry] }));
     }
 
     fn purge(&mut self) {
@@ -138,10 +130,7 @@ fn it_ends_with_the_first_cut_after_everything_was_read() {
     // What comes later is no part of it.
     (0..5).for_each(|_| life.send());
     life.cut();
-    while let Some(words) = life
-        .next(&sender, &mut progress)
-        .filter(|words| !words.is_empty())
-    {
+    while let Some(words) = life.next(&sender, &mut progress).filter(|words| !words.is_empty()) {
         apply_words(&mut rows, words);
     }
     assert!(sender.has_all());
@@ -159,9 +148,7 @@ fn it_does_not_end_with_a_cut_that_changes_much_unless_there_is_always_one() {
     let (mut cuts, mut digest_then) = (0, 0);
     loop {
         (0..200).for_each(|_| life.send());
-        while let Some(words) = life
-            .next(&sender, &mut progress)
-            .filter(|words| !words.is_empty())
+        while let Some(words) = life.next(&sender, &mut progress).filter(|words| !words.is_empty())
         {
             apply_words(&mut rows, words);
         }
@@ -181,10 +168,7 @@ fn a_state_without_news_needs_no_cut() {
     (0..20).for_each(|_| life.send());
     life.cut();
     let (sender, mut progress, mut rows) = (life.begin(TO), Progress::default(), BTreeMap::new());
-    while let Some(words) = life
-        .next(&sender, &mut progress)
-        .filter(|words| !words.is_empty())
-    {
+    while let Some(words) = life.next(&sender, &mut progress).filter(|words| !words.is_empty()) {
         apply_words(&mut rows, words);
     }
     assert_eq!(digest(&rows), life.digest());
@@ -219,10 +203,7 @@ fn the_log_keeps_what_follows_a_state_until_its_receiver_has_come_far_enough() {
     let sent = life.next;
     for to in [TO, OTHER] {
         let (sender, mut progress) = (life.begin(to), Progress::default());
-        while life
-            .next(&sender, &mut progress)
-            .is_some_and(|words| !words.is_empty())
-        {}
+        while life.next(&sender, &mut progress).is_some_and(|words| !words.is_empty()) {}
         assert!(sender.has_all());
         (0..20).for_each(|_| life.send());
         life.cut();

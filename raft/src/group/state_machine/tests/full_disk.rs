@@ -113,27 +113,12 @@ async fn rows_after_a_full_disk(
 async fn after_a_full_disk_a_checkpoint_has_what_changed_and_no_more() {
     let store = Arc::new(Filled::default());
     let mut local = state_machine_on(store.clone());
-    let send = QueueOp::Send(Send {
-        entries: vec![SendEntry::default(); 3],
-    });
-    let receive = QueueOp::Receive(Receive {
-        max: 10,
-        visibility_ms: 1_000,
-        ..Receive::default()
-    });
+    let send = QueueOp::Send(Send { entries: vec![SendEntry::default(); 3] });
+    let receive = QueueOp::Receive(Receive { max: 10, visibility_ms: 1_000, ..Receive::default() });
     // What was given to the full disk, old and new, goes before there is space.
-    let receipts = (1..4).chain([5_001]).map(|sequence| Receipt {
-        sequence,
-        delivery: 1,
-    });
-    let delete = QueueOp::Delete(Delete {
-        receipts: receipts.collect(),
-    });
-    let changes = [
-        vec![send.clone(), receive.clone()],
-        vec![delete, send],
-        vec![receive],
-    ];
+    let receipts = (1..4).chain([5_001]).map(|sequence| Receipt { sequence, delivery: 1 });
+    let delete = QueueOp::Delete(Delete { receipts: receipts.collect() });
+    let changes = [vec![send.clone(), receive.clone()], vec![delete, send], vec![receive]];
     let rows = rows_after_a_full_disk(&mut local, &store, changes).await;
     assert!(rows < 150, "{rows} rows for a few changes, three times");
 }
@@ -142,9 +127,7 @@ async fn after_a_full_disk_a_checkpoint_has_what_changed_and_no_more() {
 async fn a_purge_that_met_a_full_disk_is_in_the_next_checkpoint() {
     let store = Arc::new(Filled::default());
     let mut local = state_machine_on(store.clone());
-    let send = QueueOp::Send(Send {
-        entries: vec![SendEntry::default(); 3],
-    });
+    let send = QueueOp::Send(Send { entries: vec![SendEntry::default(); 3] });
     let purge = QueueOp::Purge(Purge::default());
     let changes = [vec![send.clone(), purge], vec![send.clone()], vec![send]];
     rows_after_a_full_disk(&mut local, &store, changes).await;

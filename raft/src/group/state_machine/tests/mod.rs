@@ -43,31 +43,16 @@ fn state_machine_on(rows: Arc<dyn Store>) -> StateMachine {
 
 /// As if the entry at `index` had been applied: a queue with one more message.
 fn apply(state: &StateMachine, index: u64) {
-    let configure = QueueOp::Configure(Configure {
-        version: 1,
-        retention_ms: 60_000,
-        ..Configure::default()
-    });
-    let entry = SendEntry {
-        body: Bytes::from(format!("message {index}")),
-        ..SendEntry::default()
-    };
-    let send = QueueOp::Send(Send {
-        entries: vec![entry],
-    });
+    let configure =
+        QueueOp::Configure(Configure { version: 1, retention_ms: 60_000, ..Configure::default() });
+    let entry = SendEntry { body: Bytes::from(format!("message {index}")), ..SendEntry::default() };
+    let send = QueueOp::Send(Send { entries: vec![entry] });
     let commands = [configure, send].map(|op| {
-        let command = QueueCommand {
-            invocation: Bytes::new(),
-            op: Some(op),
-        };
+        let command = QueueCommand { invocation: Bytes::new(), op: Some(op) };
         Bytes::from(command.encode_to_vec())
     });
-    let batch = Batch {
-        now_ms: 1_000,
-        seed: index,
-        commands: commands.to_vec(),
-        ..Batch::default()
-    };
+    let batch =
+        Batch { now_ms: 1_000, seed: index, commands: commands.to_vec(), ..Batch::default() };
     let updated = state.replica.update(None, |s| {
         s.machine.apply(&batch);
         s.applied = Some(log_id(1, index));
@@ -84,12 +69,8 @@ fn apply_calls(state: &StateMachine, index: u64, ops: impl IntoIterator<Item = Q
         };
         Bytes::from(command.encode_to_vec())
     });
-    let batch = Batch {
-        now_ms: 1_000,
-        seed: index,
-        commands: commands.collect(),
-        ..Batch::default()
-    };
+    let batch =
+        Batch { now_ms: 1_000, seed: index, commands: commands.collect(), ..Batch::default() };
     let updated = state.replica.update(None, |s| {
         s.machine.apply(&batch);
         s.applied = Some(log_id(1, index));
@@ -100,19 +81,14 @@ fn apply_calls(state: &StateMachine, index: u64, ops: impl IntoIterator<Item = Q
 #[tokio::test]
 async fn a_checkpoint_after_a_purge_has_what_was_remembered_at_its_cut() {
     let mut local = state_machine();
-    let send = QueueOp::Send(Send {
-        entries: vec![SendEntry::default()],
-    });
+    let send = QueueOp::Send(Send { entries: vec![SendEntry::default()] });
     apply_calls(&local, 1, vec![send.clone(); 3_000]);
     checkpoint(&mut local).await;
     apply_calls(&local, 2, [QueueOp::Purge(Purge::default()), send.clone()]);
     let digest = local.replica.read(Machine::digest);
     let mut builder = local.get_snapshot_builder().await;
     let mut built = std::pin::pin!(builder.build_snapshot());
-    assert!(
-        futures::poll!(built.as_mut()).is_pending(),
-        "all rows under the lock"
-    );
+    assert!(futures::poll!(built.as_mut()).is_pending(), "all rows under the lock");
     // What comes later is not in it.
     apply_calls(&local, 3, vec![send; 2_000]);
     built.await.unwrap();
@@ -134,10 +110,7 @@ async fn state(local: &StateMachine, messages: u64, index: u64) -> (SnapshotMeta
     };
     let rows = Delta::whole(other.replica.read(Machine::rows));
     local.checkpointer.stage(GROUP, rows).await.unwrap();
-    (
-        meta,
-        Rows::Staged(Fetches::default().hold(GROUP).unwrap(), Level::ZERO),
-    )
+    (meta, Rows::Staged(Fetches::default().hold(GROUP).unwrap(), Level::ZERO))
 }
 
 /// What the store would give a restarted node: the index it covers and a digest of the machine.
@@ -163,11 +136,7 @@ async fn a_checkpoint_never_lands_on_a_state_that_was_installed_after_its_cut() 
     local.install_snapshot(&meta, rows).await.unwrap();
 
     let built = builder.build_snapshot().await.unwrap();
-    assert_eq!(
-        built.meta.last_log_id,
-        Some(log_id(1, 2)),
-        "openraft is told the older one"
-    );
+    assert_eq!(built.meta.last_log_id, Some(log_id(1, 2)), "openraft is told the older one");
     let digest = local.replica.read(Machine::digest);
     assert_eq!(stored(&local).await, (Some(log_id(1, 500)), digest));
 
@@ -202,13 +171,8 @@ fn apply_backlog(state: &StateMachine, entries: u64) {
 }
 
 fn apply_thousand(state: &StateMachine, index: u64) {
-    let entry = SendEntry {
-        body: Bytes::from_static(&[b'm'; 500]),
-        ..SendEntry::default()
-    };
-    let send = QueueOp::Send(Send {
-        entries: vec![entry; 1_000],
-    });
+    let entry = SendEntry { body: Bytes::from_static(&[b'm'; 500]), ..SendEntry::default() };
+    let send = QueueOp::Send(Send { entries: vec![entry; 1_000] });
     apply_calls(state, index, [send]);
 }
 
@@ -219,24 +183,16 @@ async fn entries_are_applied_while_changes_are_gathered() {
         apply_backlog(&local, 2);
         checkpoint(&mut local).await;
         // Some that the last checkpoint had change, and many come.
-        let receive = Receive {
-            max: 10,
-            visibility_ms: 1_000,
-            ..Receive::default()
-        };
+        let receive = Receive { max: 10, visibility_ms: 1_000, ..Receive::default() };
         apply_calls(&local, 3, vec![QueueOp::Receive(receive); 50]);
         (4..24).for_each(|index| apply_thousand(&local, index));
         let mut builder = local.get_snapshot_builder().await;
         let mut built = std::pin::pin!(builder.build_snapshot());
         for index in 24..=28 {
             assert!(futures::poll!(built.as_mut()).is_pending(), "gathered at once");
-            let receipts = (0..700).map(|number| Receipt {
-                sequence: (index - 24) * 4_000 + number,
-                delivery: 0,
-            });
-            let delete = QueueOp::Delete(Delete {
-                receipts: receipts.collect(),
-            });
+            let receipts = (0..700)
+                .map(|number| Receipt { sequence: (index - 24) * 4_000 + number, delivery: 0 });
+            let delete = QueueOp::Delete(Delete { receipts: receipts.collect() });
             let purge = (purges && index == 28).then(|| QueueOp::Purge(Purge::default()));
             apply_calls(&local, index, [delete].into_iter().chain(purge));
             apply(&local, index);
@@ -262,18 +218,10 @@ async fn entries_are_applied_while_a_whole_state_is_gathered() {
             assert!(futures::poll!(whole.as_mut()).is_pending(), "gathered at once");
             // Something comes and something goes.
             apply(&local, index);
-            let receive = Receive {
-                max: 10,
-                visibility_ms: 1_000,
-                ..Receive::default()
-            };
-            let receipts = (0..500).map(|number| Receipt {
-                sequence: index * 100 + number,
-                delivery: 1,
-            });
-            let delete = Delete {
-                receipts: receipts.collect(),
-            };
+            let receive = Receive { max: 10, visibility_ms: 1_000, ..Receive::default() };
+            let receipts =
+                (0..500).map(|number| Receipt { sequence: index * 100 + number, delivery: 1 });
+            let delete = Delete { receipts: receipts.collect() };
             let purge = (purges && index == 104).then(|| QueueOp::Purge(Purge::default()));
             let ops = [QueueOp::Receive(receive), QueueOp::Delete(delete)];
             apply_calls(&local, index, ops.into_iter().chain(purge));

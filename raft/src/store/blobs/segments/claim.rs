@@ -33,24 +33,14 @@ impl Claim {
         let numbers = name.strip_suffix(".claim")?.split('-');
         let numbers: Option<Vec<u64>> = numbers.map(|number| number.parse().ok()).collect();
         let [group, file, number, first, last] = numbers?.try_into().ok()?;
-        (first <= last).then_some(Claim {
-            owner: [group, file],
-            number,
-            first,
-            last,
-        })
+        (first <= last).then_some(Claim { owner: [group, file], number, first, last })
     }
 
     /// The range of all names that belong to a payload file.
     pub(super) fn all_of(file: &Path) -> RangeInclusive<Claim> {
         let numbers = [file.parent().and_then(files::number), files::number(file)];
         let owner = numbers.map(|number| number.unwrap_or(u64::MAX));
-        let bound = |number| Claim {
-            owner,
-            number,
-            first: number,
-            last: number,
-        };
+        let bound = |number| Claim { owner, number, first: number, last: number };
         bound(0)..=bound(u64::MAX)
     }
 
@@ -60,10 +50,7 @@ impl Claim {
 
     pub(super) fn path(&self, directory: &Path) -> PathBuf {
         let ([group, file], number) = (self.owner, self.number);
-        directory.join(format!(
-            "{group}-{file}-{number}-{}-{}.claim",
-            self.first, self.last
-        ))
+        directory.join(format!("{group}-{file}-{number}-{}-{}.claim", self.first, self.last))
     }
 
     /// Its extents; `None` if it is unreadable or damaged.

@@ -75,10 +75,7 @@ impl BlobStore {
         let (disk, mut state) = (self.files.disk.clone(), State::default());
         let mut owners = BTreeMap::new();
         for path in files::list(&*disk, directory)? {
-            let name = path
-                .file_name()
-                .and_then(|name| name.to_str())
-                .unwrap_or_default();
+            let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
             if let Ok(segment) = name.parse() {
                 state.links.insert(segment, false);
                 state.untrimmed.insert(segment);
@@ -91,9 +88,7 @@ impl BlobStore {
         for (group, claims) in owners {
             let files = files::numbers(&*disk, &files::directory(&self.directory, GroupId(group)))?;
             let files = BTreeSet::from_iter(files);
-            let orphans = claims
-                .into_iter()
-                .filter(|claim| !files.contains(&claim.owner[1]));
+            let orphans = claims.into_iter().filter(|claim| !files.contains(&claim.owner[1]));
             state.ended.extend(orphans.map(|claim| (claim, None)));
         }
         let wal = Arc::downgrade(self.wal.insert(Arc::new(wal)));
@@ -196,8 +191,7 @@ impl Segments {
 
         if !state.links.values().rev().any(|is_new| *is_new) {
             self.disk.create_dir_all(&self.directory)?;
-            self.disk
-                .sync_dir(self.directory.parent().unwrap_or(&self.directory))?;
+            self.disk.sync_dir(self.directory.parent().unwrap_or(&self.directory))?;
         }
         for segment in segments {
             if state.links.get(&segment) != Some(&true) {
@@ -206,23 +200,14 @@ impl Segments {
             state.links.insert(segment, true);
             state.untrimmed.insert(segment);
         }
-        let claim = Claim {
-            owner,
-            number: state.next_claim,
-            first,
-            last,
-        };
+        let claim = Claim { owner, number: state.next_claim, first, last };
         state.next_claim += 1;
         state.claims.insert(claim);
         if let Err(error) = self.write(claim, &extents) {
             state.ended.insert(claim, None);
             return Err(error);
         }
-        tracing::debug!(
-            group,
-            bytes = claimed.bytes(),
-            "blocks stay in the log's segments"
-        );
+        tracing::debug!(group, bytes = claimed.bytes(), "blocks stay in the log's segments");
         Ok(claimed)
     }
 
@@ -250,9 +235,7 @@ impl Segments {
     /// Drops the extents of a payload file from the page cache.
     pub(super) fn uncache(&self, file: &Path) {
         let claims = Vec::from_iter(self.state.lock().claims.range(Claim::all_of(file)).copied());
-        let lists = claims
-            .iter()
-            .filter_map(|claim| claim.read(&*self.disk, &self.directory));
+        let lists = claims.iter().filter_map(|claim| claim.read(&*self.disk, &self.directory));
         for extent in lists.flatten() {
             if let Ok(segment) = self.open(extent.segment) {
                 segment.uncache(extent.range());
@@ -263,12 +246,10 @@ impl Segments {
     /// Opens a segment. A missing one is damage.
     fn open(&self, segment: u64) -> io::Result<Arc<dyn DiskFile>> {
         let missing = || format!("linked segment {segment} is missing");
-        self.disk
-            .open(&self.path(segment), false)
-            .map_err(|error| match error.kind() {
-                ErrorKind::NotFound => io::Error::new(ErrorKind::InvalidData, missing()),
-                _ => error,
-            })
+        self.disk.open(&self.path(segment), false).map_err(|error| match error.kind() {
+            ErrorKind::NotFound => io::Error::new(ErrorKind::InvalidData, missing()),
+            _ => error,
+        })
     }
 
     fn path(&self, segment: u64) -> PathBuf {

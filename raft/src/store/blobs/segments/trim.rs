@@ -86,10 +86,7 @@ impl Segments {
             return Ok(0);
         };
         state.untrimmed.remove(&segment);
-        let claims = state
-            .claims
-            .iter()
-            .filter(|claim| claim.segments().contains(&segment));
+        let claims = state.claims.iter().filter(|claim| claim.segments().contains(&segment));
         let claims: Vec<Claim> = claims.copied().collect();
         drop(guard);
         let calls = self.trim(segment, &claims).inspect_err(|error| {

@@ -49,10 +49,7 @@ async fn a_tail_cut_anywhere_loses_only_the_last_batch() {
     let (dir, ends) = crashed_batches();
     for end in ends[1]..=ends[2] {
         let crashed = copy(dir.path());
-        let file = OpenOptions::new()
-            .write(true)
-            .open(&segments(crashed.path())[0])
-            .unwrap();
+        let file = OpenOptions::new().write(true).open(&segments(crashed.path())[0]).unwrap();
         file.set_len(end as u64).unwrap();
         let survivors = if end == ends[2] { 6 } else { 4 };
 
@@ -123,10 +120,7 @@ async fn a_bad_batch_before_a_good_one_is_rejected() {
         let file = segments(damaged.path())[0].clone();
         flip(&file, offset);
         let error = rejected(damaged.path());
-        let WalError::Damaged {
-            path, offset: at, ..
-        } = &error
-        else {
+        let WalError::Damaged { path, offset: at, .. } = &error else {
             panic!("flipped {offset}: {error}");
         };
         assert_eq!(path, &file);
@@ -210,8 +204,5 @@ async fn a_directory_has_one_user_and_must_be_writable() {
     let file = dir.path().join("file");
     std::fs::write(&file, "").unwrap();
     let error = rejected(&file.join("wal"));
-    assert!(
-        error.to_string().contains("cannot create the directory"),
-        "{error}"
-    );
+    assert!(error.to_string().contains("cannot create the directory"), "{error}");
 }

@@ -17,10 +17,7 @@ type Position = (String, Option<String>);
 pub(in crate::services::kinesis) fn of(history: &History) -> BTreeMap<String, Facts> {
     let mut all: BTreeMap<String, Facts> = BTreeMap::new();
     let mut iterators: BTreeMap<String, Position> = BTreeMap::new();
-    for call in history
-        .of(KINESIS.name)
-        .filter(|call| call.input["DryRun"] != true)
-    {
+    for call in history.of(KINESIS.name).filter(|call| call.input["DryRun"] != true) {
         let facts = all.entry(call.resource.label.clone()).or_default();
         if let Some(error) = error(call) {
             facts.rejections.push(Rejection {
@@ -97,9 +94,7 @@ fn read(call: &Call, iterators: &mut BTreeMap<String, Position>) -> Option<Read>
         call: call.number,
         shard,
         after,
-        limit: call.input["Limit"]
-            .as_u64()
-            .map_or(usize::MAX, |limit| limit as usize),
+        limit: call.input["Limit"].as_u64().map_or(usize::MAX, |limit| limit as usize),
         began: call.began,
         records: records(reply),
         children: None,

@@ -20,9 +20,8 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
     for read in reads.filter(|read| read.records.len() < read.limit) {
         let begin = read.end().map_or(Bound::Unbounded, Bound::Excluded);
         let left = shards.get(&*read.shard);
-        let mut left = left
-            .into_iter()
-            .flat_map(|shard| shard.range::<str, _>((begin, Bound::Unbounded)));
+        let mut left =
+            left.into_iter().flat_map(|shard| shard.range::<str, _>((begin, Bound::Unbounded)));
         if let Some((_, put)) = left.find(|(_, put)| put.ended < read.began) {
             let what = format!("a later read of {} does not find {:?}", read.shard, put.text);
             found.push(Finding::new(what, [put.call, read.call]));

@@ -10,11 +10,7 @@ use crate::services::kinesis::workloads::PREFIX;
 pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
     let mut stored = BTreeMap::new();
     for read in &facts.reads {
-        for record in read
-            .records
-            .iter()
-            .filter(|record| record.text.starts_with(PREFIX))
-        {
+        for record in read.records.iter().filter(|record| record.text.starts_with(PREFIX)) {
             let lane = (record.text.split('/').next(), &record.key);
             stored.insert((lane, &record.number), (&record.text, read.call));
         }

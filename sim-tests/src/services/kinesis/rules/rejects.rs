@@ -11,8 +11,7 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
     };
     let puts = facts.puts.iter();
     let lies = puts.filter(|put| put.fate == Fate::Done && put.began > ruin);
-    lies.map(|put| Finding::new("acknowledged without a majority".to_owned(), [put.call]))
-        .collect()
+    lies.map(|put| Finding::new("acknowledged without a majority".to_owned(), [put.call])).collect()
 }
 
 #[cfg(test)]
@@ -23,10 +22,7 @@ mod tests {
     #[test]
     fn an_acknowledgement_after_the_ruin_is_a_lie() {
         let mut facts = story::put(&["a", "b"]);
-        let allowance = Allowance {
-            ruin: Some(facts.puts[0].began),
-            ..Allowance::default()
-        };
+        let allowance = Allowance { ruin: Some(facts.puts[0].began), ..Allowance::default() };
         assert_eq!(check(&facts, &allowance).len(), 1);
         facts.puts[1].fate = Fate::Unknown;
         assert_eq!(check(&facts, &allowance), []);

@@ -22,15 +22,9 @@ pub(super) fn put(texts: &[&str]) -> Facts {
         began: Duration::from_millis(10 * number),
         ended: Duration::from_millis(10 * number + 5),
         fate: Fate::Done,
-        place: Some(Place {
-            shard: "s".to_owned(),
-            number: number.to_string(),
-        }),
+        place: Some(Place { shard: "s".to_owned(), number: number.to_string() }),
     });
-    Facts {
-        puts: puts.collect(),
-        ..Facts::default()
-    }
+    Facts { puts: puts.collect(), ..Facts::default() }
 }
 
 /// After all that, somebody read the shard from there on, and got these of its records.
@@ -39,11 +33,7 @@ pub(super) fn read(facts: &mut Facts, after: Option<&str>, texts: &[&str]) {
         let put = facts.puts.iter().find(|put| put.text == **text);
         let put = put.expect("it was put");
         let place = put.place.as_ref().expect("it was acknowledged");
-        Record {
-            number: place.number.clone(),
-            key: put.key.clone(),
-            text: put.text.clone(),
-        }
+        Record { number: place.number.clone(), key: put.key.clone(), text: put.text.clone() }
     };
     let read = Read {
         call: 1_000 + facts.reads.len(),

@@ -43,12 +43,7 @@ pub(super) fn producers(context: &Context, stream: &Stream) -> Vec<Run> {
     let count = 1 + context.rng.child("producers").below(3);
     let all = (0..count).map(|number| {
         let mut rng = context.rng.child(&format!("producer {number}"));
-        let producer = Producer {
-            number,
-            what: Producing::draw(&mut rng),
-            rng,
-            records: 0,
-        };
+        let producer = Producer { number, what: Producing::draw(&mut rng), rng, records: 0 };
         let (stream, until) = (stream.clone(), context.setting.load_end);
         let run: Run = Box::pin(async move {
             producer.run(&stream, until).await;
@@ -108,18 +103,8 @@ mod tests {
 
     #[test]
     fn data_is_base64_that_begins_with_the_text() {
-        let what = Producing {
-            batch_percent: 0,
-            lost_percent: 0,
-            padding: 8,
-            pause_ms: 0,
-        };
-        let mut producer = Producer {
-            number: 2,
-            what,
-            rng: Rng::new(1),
-            records: 41,
-        };
+        let what = Producing { batch_percent: 0, lost_percent: 0, padding: 8, pause_ms: 0 };
+        let mut producer = Producer { number: 2, what, rng: Rng::new(1), records: 41 };
         let data = producer.record()["Data"].take();
         assert_eq!(data, "p2/00000042/AAAAAAAA");
         assert_eq!(text_of(&data), "p2/00000042/");

@@ -71,10 +71,7 @@ impl Reader {
 
     /// The same, but records are sent to this consumer.
     pub(super) fn of_consumer(self, consumer: String) -> Reader {
-        Reader {
-            consumer: Some(consumer),
-            ..self
-        }
+        Reader { consumer: Some(consumer), ..self }
     }
 
     /// Reads until then.
@@ -179,21 +176,14 @@ impl Reader {
 
 impl Place {
     fn first(shard: &str) -> Place {
-        Place {
-            shard: shard.to_owned(),
-            last: None,
-            iterator: None,
-        }
+        Place { shard: shard.to_owned(), last: None, iterator: None }
     }
 }
 
 impl Child {
     pub(super) fn read(child: &Value) -> Option<Child> {
         let parents = child["ParentShards"].as_array()?.iter();
-        Some(Child {
-            shard: text(&child["ShardId"])?,
-            parents: parents.filter_map(text).collect(),
-        })
+        Some(Child { shard: text(&child["ShardId"])?, parents: parents.filter_map(text).collect() })
     }
 }
 

@@ -48,11 +48,7 @@ mod tests {
     use super::*;
 
     fn shard(id: &str, first: u128, last: u128) -> Shard {
-        Shard {
-            id: id.to_owned(),
-            keys: (first, last),
-            is_open: true,
-        }
+        Shard { id: id.to_owned(), keys: (first, last), is_open: true }
     }
 
     #[test]

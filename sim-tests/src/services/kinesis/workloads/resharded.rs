@@ -42,11 +42,7 @@ async fn run(context: Context, producers: fn(&Context, &Stream) -> Vec<Run>) -> 
         reader.follow(until).await
     });
     let mut work = producers(&context, &stream);
-    work.push(Box::pin(reshard::run(
-        stream.clone(),
-        context.rng.child("resharding"),
-        until,
-    )));
+    work.push(Box::pin(reshard::run(stream.clone(), context.rng.child("resharding"), until)));
     let (_, readers) = try_join(try_join_all(work), try_join_all(readers)).await?;
     // Nothing is put any more, so that who finds nothing has read everything.
     context.phase("reads what is left");

@@ -32,10 +32,7 @@ pub(super) const PAUSE: Duration = Duration::from_millis(300);
 impl Stream {
     /// Creates it, however long that takes.
     pub(super) async fn create(context: &Context, shards: u64) -> anyhow::Result<Stream> {
-        let stream = Stream {
-            label: context.name.clone(),
-            client: context.client.clone(),
-        };
+        let stream = Stream { label: context.name.clone(), client: context.client.clone() };
         let mut may_exist = false;
         loop {
             match stream.call("CreateStream", json!({"ShardCount": shards})).await {
@@ -82,12 +79,7 @@ impl Stream {
         if !["GetRecords", "SubscribeToShard"].contains(&operation) {
             input["StreamName"] = self.label.clone().into();
         }
-        let request = Request {
-            service: &KINESIS,
-            label: &self.label,
-            operation,
-            input,
-        };
+        let request = Request { service: &KINESIS, label: &self.label, operation, input };
         self.client.call_so(manner, request).await
     }
 

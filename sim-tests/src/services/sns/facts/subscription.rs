@@ -49,11 +49,7 @@ pub(super) fn begin(all: &mut Vec<Subscription>, call: &Call) {
     let is_open = |one: &Subscription| one.queue == queue && one.there.is_none();
     let mut subscription = match all.iter().position(is_open) {
         Some(place) => all.remove(place),
-        None => Subscription {
-            queue,
-            began: call.began,
-            ..Subscription::default()
-        },
+        None => Subscription { queue, began: call.began, ..Subscription::default() },
     };
     subscription.calls.push(call.number);
     let policy = &call.input["Attributes"]["FilterPolicy"];
@@ -117,9 +113,7 @@ impl Filter {
         let policy = policy.as_str().and_then(|text| serde_json::from_str(text).ok());
         let kinds = policy.map(|policy: Value| {
             let kinds = policy["kind"].as_array().into_iter().flatten();
-            kinds
-                .filter_map(|kind| kind.as_str().map(str::to_owned))
-                .collect()
+            kinds.filter_map(|kind| kind.as_str().map(str::to_owned)).collect()
         });
         Filter {
             kinds,

@@ -22,11 +22,7 @@ mod tests {
         let (topic, mut queue) = story::published(&["a", "b"]);
         story::delivered(&mut queue, &["b"]);
         story::delivered(&mut queue, &["a"]);
-        assert_eq!(
-            found(check, &topic, &queue),
-            [""; 0],
-            "the queue is a standard one"
-        );
+        assert_eq!(found(check, &topic, &queue), [""; 0], "the queue is a standard one");
         queue.name = "q.fifo".to_owned();
         let (mut topic, mut fifo) = (topic, queue);
         topic.subscriptions[0].queue.clone_from(&fifo.name);

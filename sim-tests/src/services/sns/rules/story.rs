@@ -21,10 +21,8 @@ pub(super) fn found(rule: Rule, topic: &Topic, queue: &Facts) -> Vec<String> {
 
 /// Messages with these texts were published, one after the other.
 pub(super) fn published(texts: &[&str]) -> (Topic, Facts) {
-    let messages: Vec<(&str, &str, u128)> = (1..)
-        .zip(texts)
-        .map(|(sequence, text)| (*text, "group", sequence))
-        .collect();
+    let messages: Vec<(&str, &str, u128)> =
+        (1..).zip(texts).map(|(sequence, text)| (*text, "group", sequence)).collect();
     let mut topic = Topic {
         published: story::sent(&messages),
         subscriptions: vec![Subscription {
@@ -39,10 +37,7 @@ pub(super) fn published(texts: &[&str]) -> (Topic, Facts) {
         send.ended = send.began;
         topic.kinds.insert(send.body.clone(), "blue".to_owned());
     }
-    let queue = Facts {
-        name: "q".to_owned(),
-        ..Facts::default()
-    };
+    let queue = Facts { name: "q".to_owned(), ..Facts::default() };
     (topic, queue)
 }
 

@@ -27,9 +27,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
         let label = format!("{}-subscribed{end}", context.name);
         let queue = Queue::create(&context, &label, &label, attributes).await?;
         let raw = rng.percent(50).to_string();
-        topic
-            .subscribe(&queue, json!({"RawMessageDelivery": raw}))
-            .await?;
+        topic.subscribe(&queue, json!({"RawMessageDelivery": raw})).await?;
         work.extend(consumers(&context, &queue));
         queues.push(queue);
     }

@@ -25,9 +25,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
     let other = Queue::create(&context, &name("other"), &name("other"), json!({})).await?;
     topic.subscribe(&other, json!({})).await?;
     let first = Queue::create(&context, &name("it"), &name("life0"), json!({})).await?;
-    topic
-        .subscribe(&first, json!({"RawMessageDelivery": "true"}))
-        .await?;
+    topic.subscribe(&first, json!({"RawMessageDelivery": "true"})).await?;
 
     // The name is free a minute after the queue was deleted.
     let deleted = now() + Duration::from_millis(rng.range(3_000..12_000));

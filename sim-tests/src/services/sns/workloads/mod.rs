@@ -16,9 +16,5 @@ mod topic;
 use topic::Topic;
 
 /// All of them. Runs are drawn by their order.
-pub(super) const WORKLOADS: &[&Workload] = &[
-    &fan_out::FAN_OUT,
-    &fifo_topic::FIFO_TOPIC,
-    &changing::CHANGING,
-    &made_again::MADE_AGAIN,
-];
+pub(super) const WORKLOADS: &[&Workload] =
+    &[&fan_out::FAN_OUT, &fifo_topic::FIFO_TOPIC, &changing::CHANGING, &made_again::MADE_AGAIN];

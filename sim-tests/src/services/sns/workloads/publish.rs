@@ -48,12 +48,8 @@ pub(super) fn publishers(
     let all = (0..count).map(|number| {
         let mut rng = context.rng.child(&format!("publisher {number}"));
         let what = Publishing::draw(&mut rng, fifo);
-        let publisher = Publisher {
-            name: format!("{}-p{number}", topic.label),
-            what,
-            rng,
-            messages: 0,
-        };
+        let publisher =
+            Publisher { name: format!("{}-p{number}", topic.label), what, rng, messages: 0 };
         let topic = topic.clone();
         let run: Run = Box::pin(async move {
             publisher.run(&topic, until).await;
@@ -100,11 +96,7 @@ impl Publisher {
         let mut message = message(&text, kind);
         if self.what.groups > 0 {
             let again = self.rng.percent(self.what.again_percent);
-            let id = if again {
-                self.rng.range(1..self.messages + 1)
-            } else {
-                self.messages
-            };
+            let id = if again { self.rng.range(1..self.messages + 1) } else { self.messages };
             message["MessageDeduplicationId"] = format!("{}-{id}", self.name).into();
             let group = format!("{}-g{}", self.name, self.rng.below(self.what.groups));
             message["MessageGroupId"] = group.into();

@@ -98,12 +98,7 @@ impl Topic {
     }
 
     async fn call(&self, operation: &'static str, input: Value) -> Outcome {
-        let request = Request {
-            service: &SNS,
-            label: &self.label,
-            operation,
-            input,
-        };
+        let request = Request { service: &SNS, label: &self.label, operation, input };
         self.client.call_so(Manner::PATIENT, request).await
     }
 }

@@ -76,10 +76,7 @@ pub(super) fn entries(call: &Call) -> Vec<(&Value, Fate, &Value)> {
     };
     let find = |list: &'static str, entry: &Value| {
         let reply = call.outcome.done()?;
-        reply[list]
-            .as_array()?
-            .iter()
-            .find(|result| result["Id"] == entry["Id"])
+        reply[list].as_array()?.iter().find(|result| result["Id"] == entry["Id"])
     };
     entries
         .iter()
@@ -109,8 +106,7 @@ impl Facts {
             // A task may have ended before it is cancelled.
             if fate == Fate::Rejected && call.operation != "CancelMessageMoveTask" {
                 let code = error["__type"].as_str().or_else(|| error["Code"].as_str());
-                self.rejections
-                    .push((call.number, code.unwrap_or("no code").to_owned()));
+                self.rejections.push((call.number, code.unwrap_or("no code").to_owned()));
             }
         }
         match call.operation {
@@ -188,8 +184,7 @@ impl Facts {
                     .map_or(self.visibility, Span::of),
                 attempt: attempt.clone(),
             };
-            self.receipts
-                .insert(delivery.receipt.clone(), delivery.message_id.clone());
+            self.receipts.insert(delivery.receipt.clone(), delivery.message_id.clone());
             if is_repeat {
                 self.repeats.push(delivery);
             } else {
@@ -216,9 +211,7 @@ fn says_empty(call: &Call) -> bool {
 fn moved(call: &Call) -> Option<(usize, u64)> {
     let tasks = call.outcome.done()?["Results"].as_array()?;
     let ended = |task: &Value| task["Status"] == "COMPLETED" || task["Status"] == "CANCELLED";
-    let moved = tasks
-        .iter()
-        .map(|task| number(&task["ApproximateNumberOfMessagesMoved"]));
+    let moved = tasks.iter().map(|task| number(&task["ApproximateNumberOfMessagesMoved"]));
     let total: Option<u64> = moved.sum();
     Some((call.number, total?)).filter(|_| tasks.iter().all(ended))
 }
@@ -234,8 +227,6 @@ fn sends(call: &Call) -> impl Iterator<Item = Send> {
         ended: call.ended,
         fate,
         message_id: text(&result["MessageId"]),
-        sequence: result["SequenceNumber"]
-            .as_str()
-            .and_then(|number| number.parse().ok()),
+        sequence: result["SequenceNumber"].as_str().and_then(|number| number.parse().ok()),
     })
 }

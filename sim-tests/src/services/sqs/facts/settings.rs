@@ -40,26 +40,17 @@ pub struct Span {
 impl Span {
     /// Exactly so long.
     pub fn of(time: Duration) -> Span {
-        Span {
-            min: time,
-            max: time,
-        }
+        Span { min: time, max: time }
     }
 
     fn over(times: impl Iterator<Item = Duration> + Clone) -> Span {
-        Span {
-            min: times.clone().min().unwrap_or_default(),
-            max: times.max().unwrap_or_default(),
-        }
+        Span { min: times.clone().min().unwrap_or_default(), max: times.max().unwrap_or_default() }
     }
 }
 
 /// What SQS has when CreateQueue says nothing, in seconds.
-const DEFAULTS: &[(&str, &str)] = &[
-    ("VisibilityTimeout", "30"),
-    ("MessageRetentionPeriod", "345600"),
-    ("DelaySeconds", "0"),
-];
+const DEFAULTS: &[(&str, &str)] =
+    &[("VisibilityTimeout", "30"), ("MessageRetentionPeriod", "345600"), ("DelaySeconds", "0")];
 /// SQS: "changes can take up to 60 seconds to propagate" (SetQueueAttributes).
 const PROPAGATION: Duration = Duration::from_secs(60);
 
@@ -103,9 +94,7 @@ impl Facts {
 
     fn set(&self, name: &str) -> impl Iterator<Item = &Access> + Clone {
         let name = name.to_owned();
-        self.accesses
-            .iter()
-            .filter(move |access| access.is_set && access.name == name)
+        self.accesses.iter().filter(move |access| access.is_set && access.name == name)
     }
 
     /// Whether it was made for high throughput, so that its groups are spread over partitions.

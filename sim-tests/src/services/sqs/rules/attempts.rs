@@ -68,9 +68,7 @@ fn same(id: &str, attempt: &Attempt) -> Vec<Finding> {
     let first = receipts(&attempt.first);
     let other = attempt.repeats.iter().filter(|(_, all)| receipts(all) != first);
     let what = format!("{id} brought other messages the second time");
-    other
-        .map(|(call, _)| Finding::new(what.clone(), [attempt.first[0].call, *call]))
-        .collect()
+    other.map(|(call, _)| Finding::new(what.clone(), [attempt.first[0].call, *call])).collect()
 }
 
 /// A repetition brought nothing.
@@ -83,9 +81,7 @@ fn forgotten(id: &str, attempt: &Attempt) -> Vec<Finding> {
         .iter()
         .filter(|call| call.fate == Fate::Done && call.messages == 0 && call.began > first.ended);
     let what = format!("{id} brought nothing the second time");
-    empty
-        .map(|call| Finding::new(what.clone(), [first.call, call.call]))
-        .collect()
+    empty.map(|call| Finding::new(what.clone(), [first.call, call.call])).collect()
 }
 
 /// A repetition was rejected before anything can have been done with the messages.
@@ -104,9 +100,7 @@ fn rejected(id: &str, attempt: &Attempt, facts: &Facts, slack: Duration) -> Vec<
         call.fate == Fate::Rejected && call.ended < may_run_out && !is_touched
     });
     let what = format!("{id} was rejected although nothing was done with its messages");
-    wrongly
-        .map(|call| Finding::new(what.clone(), [attempt.calls[0].call, call.call]))
-        .collect()
+    wrongly.map(|call| Finding::new(what.clone(), [attempt.calls[0].call, call.call])).collect()
 }
 
 /// After a repetition a message was handed out again before its timeout, which had been started

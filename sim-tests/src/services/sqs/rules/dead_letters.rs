@@ -14,11 +14,8 @@ pub(crate) const DEAD: &str = "+dead";
 
 /// What must hold of a queue and its dead-letter queue.
 pub(super) fn check(source: &Facts, dead: &Facts, _: &Allowance) -> Vec<Finding> {
-    let sends: BTreeMap<&str, &Send> = source
-        .sends
-        .iter()
-        .map(|send| (send.body.as_str(), send))
-        .collect();
+    let sends: BTreeMap<&str, &Send> =
+        source.sends.iter().map(|send| (send.body.as_str(), send)).collect();
     let mut found = Vec::new();
     let mut numbers = BTreeMap::new();
     for delivery in &dead.deliveries {
@@ -72,9 +69,8 @@ pub(crate) fn out_of_order(
     is_first: impl Fn(&Delivery) -> bool,
 ) -> Vec<Finding> {
     let sends = source.sends.iter();
-    let places: BTreeMap<&str, u128> = sends
-        .filter_map(|send| Some((send.body.as_str(), send.sequence?)))
-        .collect();
+    let places: BTreeMap<&str, u128> =
+        sends.filter_map(|send| Some((send.body.as_str(), send.sequence?))).collect();
     let first = second.deliveries.iter().filter(|delivery| is_first(delivery));
     let mut groups: BTreeMap<&str, Vec<(u128, &Delivery)>> = BTreeMap::new();
     for delivery in first {
@@ -132,11 +128,7 @@ mod tests {
 
     fn found(source: &Facts, dead: &Facts) -> Vec<String> {
         let allowance = Allowance::default();
-        let all = [
-            check(source, dead, &allowance),
-            check_end(source, dead, &allowance),
-        ]
-        .concat();
+        let all = [check(source, dead, &allowance), check_end(source, dead, &allowance)].concat();
         all.into_iter().map(|finding| finding.what).collect()
     }
 

@@ -37,9 +37,7 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
         }
     }
     let slack = allowance.clock_slack + ROUNDING;
-    keys.into_iter()
-        .flat_map(|(key, sends)| of_key(facts, slack, key, &sends))
-        .collect()
+    keys.into_iter().flat_map(|(key, sends)| of_key(facts, slack, key, &sends)).collect()
 }
 
 fn of_key(facts: &Facts, slack: Duration, key: &str, sends: &[&Send]) -> Vec<Finding> {
@@ -68,10 +66,7 @@ fn of_key(facts: &Facts, slack: Duration, key: &str, sends: &[&Send]) -> Vec<Fin
                 purge.began <= to && (purge.ended >= from || purge.fate == Fate::Unknown)
             });
             // At the most they are so far apart.
-            let apart = two
-                .to
-                .saturating_sub(one.from)
-                .max(one.to.saturating_sub(two.from));
+            let apart = two.to.saturating_sub(one.from).max(one.to.saturating_sub(two.from));
             if apart + slack < INTERVAL && !purged {
                 let what = format!("{key:?} is two messages within five minutes");
                 let calls = one.calls.iter().chain(&two.calls).copied();
@@ -109,10 +104,7 @@ fn stored<'a>(facts: &'a Facts, sends: &[&'a Send], found: &mut Vec<Finding>) ->
             continue;
         }
         let Some(from) = unknown else {
-            let what = format!(
-                "a duplicate {:?} was stored, which nobody was told",
-                delivery.body
-            );
+            let what = format!("a duplicate {:?} was stored, which nobody was told", delivery.body);
             let calls = sends.iter().map(|send| send.call).chain([delivery.call]);
             found.push(Finding::new(what, calls));
             continue;

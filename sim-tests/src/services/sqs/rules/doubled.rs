@@ -29,9 +29,7 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
     let mut sent = BTreeSet::new();
     let again = facts.sends.iter().filter(|send| !sent.insert(&send.body));
     let again: BTreeSet<&str> = again.map(|send| send.body.as_str()).collect();
-    let doubled = ids
-        .into_iter()
-        .filter(|(body, (ids, _))| ids.len() > 1 && !again.contains(body));
+    let doubled = ids.into_iter().filter(|(body, (ids, _))| ids.len() > 1 && !again.contains(body));
     doubled
         .map(|(body, (ids, calls))| {
             Finding::new(format!("{body:?} has the message ids {ids:?}"), calls)
@@ -49,11 +47,7 @@ mod tests {
         let mut facts = story::sent(&[("a", "g", 1)]);
         story::delivered(&mut facts, 0..1, &["a"]);
         story::delivered(&mut facts, 2..3, &["a"]);
-        assert_eq!(
-            found(check, &facts),
-            [""; 0],
-            "the same message twice is no doubled send"
-        );
+        assert_eq!(found(check, &facts), [""; 0], "the same message twice is no doubled send");
         facts.deliveries[1].message_id = "id-again".to_owned();
         assert!(found(check, &facts)[0].contains("id-again"));
     }

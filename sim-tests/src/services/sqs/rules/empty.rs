@@ -35,9 +35,8 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
         let (began, ended) = (receive.began, receive.ended);
         let missed = visible.during(began, ended).find_map(|id| {
             let send = acknowledged.get(id)?;
-            let free = groups
-                .get(id)
-                .is_none_or(|group| visible.group_is_free(group, began, ended));
+            let free =
+                groups.get(id).is_none_or(|group| visible.group_is_free(group, began, ended));
             free.then_some(*send)
         });
         if let Some(send) = missed {
@@ -45,10 +44,7 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
             let deliveries = deliveries.filter(|delivery| delivery.message_id == send.message_id);
             let calls = deliveries.map(|delivery| delivery.call);
             let what = format!("nothing was received while {:?} was visible", send.body);
-            found.push(Finding::new(
-                what,
-                [send.call, receive.call].into_iter().chain(calls),
-            ));
+            found.push(Finding::new(what, [send.call, receive.call].into_iter().chain(calls)));
         }
     }
     found

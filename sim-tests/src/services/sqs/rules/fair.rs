@@ -47,10 +47,7 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
                 let what =
                     format!("{:?} waited while {tenant} got {} messages", send.body, got.len());
                 let calls = got.iter().map(|delivery| delivery.call);
-                found.push(Finding::new(
-                    what,
-                    [send.call, delivery.call].into_iter().chain(calls),
-                ));
+                found.push(Finding::new(what, [send.call, delivery.call].into_iter().chain(calls)));
             }
         }
     }

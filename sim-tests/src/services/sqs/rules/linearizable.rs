@@ -42,38 +42,26 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
         let Some(send) = acknowledged.get(delivery.message_id.as_str()) else {
             continue;
         };
-        let Some(group) = send
-            .group
-            .as_deref()
-            .filter(|_| !Facts::sent_again(&repeated, send))
+        let Some(group) = send.group.as_deref().filter(|_| !Facts::sent_again(&repeated, send))
         else {
             continue;
         };
         let taken = groups.entry(group).or_default();
-        let taken = taken.entry(&delivery.message_id).or_insert(Taken {
-            send,
-            by: delivery,
-            from: None,
-        });
+        let taken =
+            taken.entry(&delivery.message_id).or_insert(Taken { send, by: delivery, from: None });
         // With an attempt id it may be the repetition of a receive that took it before.
         if delivery.count == 1 && delivery.attempt.is_none() {
             taken.from = Some(delivery);
         }
     }
-    groups
-        .into_values()
-        .flat_map(|taken| of_group(taken.into_values().collect()))
-        .collect()
+    groups.into_values().flat_map(|taken| of_group(taken.into_values().collect())).collect()
 }
 
 /// Goes through the messages from the last sent to the first, with the one in mind that was taken
 /// first of all that were surely sent later.
 fn of_group(mut taken: Vec<Taken>) -> Vec<Finding> {
-    let mut later: Vec<(Duration, usize)> = taken
-        .iter()
-        .enumerate()
-        .map(|(place, taken)| (taken.send.began, place))
-        .collect();
+    let mut later: Vec<(Duration, usize)> =
+        taken.iter().enumerate().map(|(place, taken)| (taken.send.began, place)).collect();
     later.sort_unstable();
     let mut order: Vec<usize> = (0..taken.len()).collect();
     order.sort_by_key(|place| std::cmp::Reverse(taken[*place].send.ended));
@@ -94,10 +82,7 @@ fn of_group(mut taken: Vec<Taken>) -> Vec<Finding> {
                 "{:?} was sent before {:?} and received after it",
                 one.send.body, two.send.body
             );
-            found.push(Finding::new(
-                what,
-                [one.send.call, two.send.call, two.by.call, from.call],
-            ));
+            found.push(Finding::new(what, [one.send.call, two.send.call, two.by.call, from.call]));
         }
     }
     taken.clear();

@@ -28,11 +28,7 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
     let acknowledged = facts.acknowledged();
     let place = |delivery: &Delivery| acknowledged.get(delivery.message_id.as_str())?.sequence;
     let mut deletes: BTreeMap<&str, Vec<Duration>> = BTreeMap::new();
-    for delete in facts
-        .deletes
-        .iter()
-        .filter(|delete| delete.fate != Fate::Rejected)
-    {
+    for delete in facts.deletes.iter().filter(|delete| delete.fate != Fate::Rejected) {
         deletes.entry(&delete.message_id).or_default().push(delete.began);
     }
     let surely_locked = |holder: &Delivery, at: Duration| {
@@ -55,10 +51,8 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
                 && surely_locked(holder, delivery.ended)
         });
         if let Some(holder) = holder {
-            let what = format!(
-                "{:?} locks {group} while {:?} is received",
-                holder.body, delivery.body
-            );
+            let what =
+                format!("{:?} locks {group} while {:?} is received", holder.body, delivery.body);
             found.push(Finding::new(what, [holder.call, delivery.call]));
         }
         // Whoever has begun to be free by now stays so.

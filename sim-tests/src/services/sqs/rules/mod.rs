@@ -79,10 +79,7 @@ pub(crate) const PAIRS: &[(&str, &[(&str, PairRule)])] = &[
             ("dead letters in the end", dead_letters::check_end),
         ],
     ),
-    (
-        MOVED,
-        &[("moved", moved::check), ("moved in the end", moved::check_end)],
-    ),
+    (MOVED, &[("moved", moved::check), ("moved in the end", moved::check_end)]),
 ];
 
 /// What also holds of a queue that nobody sends to, because its messages come from another one.
@@ -92,14 +89,8 @@ const OF_ANY_QUEUE: &[&str] = &["doubled", "deleted", "timeout", "lock", "reject
 const OF_SUBSCRIBED: &[&str] = &["lost", "deleted", "timeout", "asked", "rejected", "rejects"];
 
 /// Rules of what must come in the end: after a ruin nothing comes any more.
-const IN_THE_END: &[&str] = &[
-    "lost",
-    "retained",
-    "woken",
-    "linearizable",
-    "dead letters in the end",
-    "moved in the end",
-];
+const IN_THE_END: &[&str] =
+    &["lost", "retained", "woken", "linearizable", "dead letters in the end", "moved in the end"];
 
 /// Every violation of any rule.
 pub(super) fn judge(history: &History, allowance: &Allowance) -> Vec<Violation> {
@@ -119,9 +110,7 @@ pub(super) fn judge(history: &History, allowance: &Allowance) -> Vec<Violation> 
         let alone = alone.filter(|(name, _)| !is_subscribed || OF_SUBSCRIBED.contains(name));
         // What was received without anybody's knowledge may have moved: then the rules of both
         // queues say whether it is lost.
-        let moves = PAIRS
-            .iter()
-            .any(|(suffix, _)| facts.contains_key(&format!("{queue}{suffix}")));
+        let moves = PAIRS.iter().any(|(suffix, _)| facts.contains_key(&format!("{queue}{suffix}")));
         let alone = alone.filter(|(name, _)| !moves || *name != "lost");
         let mut found: Vec<(&str, Finding)> = alone
             .flat_map(|(name, rule)| rule(of_it, allowance).into_iter().map(|found| (*name, found)))
@@ -134,9 +123,7 @@ pub(super) fn judge(history: &History, allowance: &Allowance) -> Vec<Violation> 
             }));
         }
         for (rule, Finding { what, calls }) in found {
-            let ended = calls
-                .iter()
-                .filter_map(|number| Some(history.0.get(*number)?.ended));
+            let ended = calls.iter().filter_map(|number| Some(history.0.get(*number)?.ended));
             all.push(Violation {
                 at: ended.max().unwrap_or_default(),
                 rule: rule.to_owned(),

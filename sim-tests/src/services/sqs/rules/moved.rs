@@ -61,11 +61,7 @@ mod tests {
 
     fn found(source: &Facts, moved: &Facts) -> Vec<String> {
         let allowance = Allowance::default();
-        let all = [
-            check(source, moved, &allowance),
-            check_end(source, moved, &allowance),
-        ]
-        .concat();
+        let all = [check(source, moved, &allowance), check_end(source, moved, &allowance)].concat();
         all.into_iter().map(|finding| finding.what).collect()
     }
 
@@ -78,10 +74,7 @@ mod tests {
         moved.deliveries[2].message_id = "id-other".to_owned();
         assert_eq!(found(&source, &moved), ["\"a\" was moved twice"]);
         source.moves = Some((99, 3));
-        assert_eq!(
-            found(&source, &moved)[1..],
-            ["move tasks count 3 messages, 2 were moved"]
-        );
+        assert_eq!(found(&source, &moved)[1..], ["move tasks count 3 messages, 2 were moved"]);
     }
 
     #[test]

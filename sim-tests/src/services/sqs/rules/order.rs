@@ -20,10 +20,9 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
     let mut furthest: BTreeMap<&str, (u128, &Send, &Delivery)> = BTreeMap::new();
     let mut found = Vec::new();
     for delivery in &facts.deliveries {
-        let (Some(group), Some(send)) = (
-            delivery.group.as_deref(),
-            acknowledged.get(delivery.message_id.as_str()),
-        ) else {
+        let (Some(group), Some(send)) =
+            (delivery.group.as_deref(), acknowledged.get(delivery.message_id.as_str()))
+        else {
             continue;
         };
         let Some(place) = send.sequence else {

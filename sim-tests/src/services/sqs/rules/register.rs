@@ -25,10 +25,7 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
     for access in &facts.accesses {
         names.entry(&access.name).or_default().push(access);
     }
-    names
-        .into_values()
-        .flat_map(|accesses| of_one(&accesses))
-        .collect()
+    names.into_values().flat_map(|accesses| of_one(&accesses)).collect()
 }
 
 fn of_one(accesses: &[&Access]) -> Vec<Finding> {
@@ -39,11 +36,7 @@ fn of_one(accesses: &[&Access]) -> Vec<Finding> {
         let zone = Zone {
             set,
             gets: Vec::new(),
-            first_end: if set.fate == Fate::Done {
-                set.ended
-            } else {
-                Duration::MAX
-            },
+            first_end: if set.fate == Fate::Done { set.ended } else { Duration::MAX },
             last_beginning: set.began,
         };
         if zones.insert(&set.value, zone).is_some() {
@@ -65,9 +58,7 @@ fn of_one(accesses: &[&Access]) -> Vec<Finding> {
             }
         }
     }
-    let seen = zones
-        .values()
-        .filter(|zone| zone.set.fate == Fate::Done || !zone.gets.is_empty());
+    let seen = zones.values().filter(|zone| zone.set.fate == Fate::Done || !zone.gets.is_empty());
     let seen: Vec<&Zone> = seen.collect();
     for (place, one) in seen.iter().enumerate() {
         for two in &seen[place + 1..] {
@@ -77,10 +68,8 @@ fn of_one(accesses: &[&Access]) -> Vec<Finding> {
                     one.set.name, one.set.value, two.set.value
                 );
                 let gets = one.gets.iter().chain(&two.gets).map(|get| get.call);
-                found.push(Finding::new(
-                    what,
-                    [one.set.call, two.set.call].into_iter().chain(gets),
-                ));
+                found
+                    .push(Finding::new(what, [one.set.call, two.set.call].into_iter().chain(gets)));
             }
         }
     }

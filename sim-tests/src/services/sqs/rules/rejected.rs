@@ -20,9 +20,7 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
         .rejections
         .iter()
         .filter(|(_, code)| !REASONABLE.iter().any(|reasonable| code.contains(reasonable)));
-    strange
-        .map(|(call, code)| Finding::new(format!("rejected with {code}"), [*call]))
-        .collect()
+    strange.map(|(call, code)| Finding::new(format!("rejected with {code}"), [*call])).collect()
 }
 
 #[cfg(test)]
@@ -33,13 +31,9 @@ mod tests {
     #[test]
     fn only_strange_rejections_are_noticed() {
         let mut facts = story::sent(&[]);
-        facts
-            .rejections
-            .push((0, "com.amazonaws.sqs#MessageNotInflight".to_owned()));
+        facts.rejections.push((0, "com.amazonaws.sqs#MessageNotInflight".to_owned()));
         assert_eq!(found(check, &facts), [""; 0]);
-        facts
-            .rejections
-            .push((1, "com.amazonaws.sqs#UnsupportedOperation".to_owned()));
+        facts.rejections.push((1, "com.amazonaws.sqs#UnsupportedOperation".to_owned()));
         assert_eq!(found(check, &facts).len(), 1);
     }
 }

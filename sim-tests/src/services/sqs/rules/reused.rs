@@ -12,15 +12,11 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
     let deletes = deletes.map(|delete| (&delete.message_id, delete.fate, delete.call));
     let changes = facts.changes.iter();
     let changes = changes.map(|change| (&change.message_id, change.fate, change.call));
-    let foreign = deletes
-        .chain(changes)
-        .filter(|(id, fate, _)| id.is_empty() && *fate == Fate::Done);
+    let foreign =
+        deletes.chain(changes).filter(|(id, fate, _)| id.is_empty() && *fate == Fate::Done);
     foreign
         .map(|(_, _, call)| {
-            Finding::new(
-                "a handle was accepted that this queue never gave out".to_owned(),
-                [call],
-            )
+            Finding::new("a handle was accepted that this queue never gave out".to_owned(), [call])
         })
         .collect()
 }

@@ -20,10 +20,8 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
         if let Some(owner) = owners.insert(*sequence, send)
             && owner.message_id != send.message_id
         {
-            let what = format!(
-                "{:?} and {:?} have the same sequence number",
-                owner.body, send.body
-            );
+            let what =
+                format!("{:?} and {:?} have the same sequence number", owner.body, send.body);
             found.push(Finding::new(what, [owner.call, send.call]));
         }
     }
@@ -49,17 +47,12 @@ fn falls(once: Vec<(u128, &Send)>) -> Vec<Finding> {
     let mut before: Option<(u128, &Send)> = None;
     for (sequence, send) in began {
         while let Some(earlier) = ended.next_if(|(_, earlier)| earlier.ended < send.began) {
-            highest = highest
-                .into_iter()
-                .chain([earlier])
-                .max_by_key(|(sequence, _)| *sequence);
+            highest = highest.into_iter().chain([earlier]).max_by_key(|(sequence, _)| *sequence);
         }
         let in_batch = before.filter(|(_, entry)| entry.call == send.call);
         before = Some((sequence, send));
-        for (_, earlier) in highest
-            .into_iter()
-            .chain(in_batch)
-            .filter(|(other, _)| *other > sequence)
+        for (_, earlier) in
+            highest.into_iter().chain(in_batch).filter(|(other, _)| *other > sequence)
         {
             let what = format!(
                 "{:?} has a lower sequence number than {:?} before it",

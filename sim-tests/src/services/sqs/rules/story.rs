@@ -14,10 +14,7 @@ pub(super) const VISIBILITY_MS: u64 = 100;
 /// The sentences that a rule finds.
 pub(super) fn found(rule: Rule, facts: &Facts) -> Vec<String> {
     let allowance = Allowance::default();
-    rule(facts, &allowance)
-        .into_iter()
-        .map(|finding| finding.what)
-        .collect()
+    rule(facts, &allowance).into_iter().map(|finding| finding.what).collect()
 }
 
 /// A history in which these messages were sent and acknowledged: body, group, sequence number.

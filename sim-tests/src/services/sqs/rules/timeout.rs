@@ -56,11 +56,7 @@ pub(super) struct Changes<'a> {
 impl<'a> Changes<'a> {
     pub(super) fn of(facts: &'a Facts, allowance: &Allowance) -> Changes<'a> {
         let mut all: BTreeMap<&str, Vec<&Change>> = BTreeMap::new();
-        for change in facts
-            .changes
-            .iter()
-            .filter(|change| change.fate != Fate::Rejected)
-        {
+        for change in facts.changes.iter().filter(|change| change.fate != Fate::Rejected) {
             all.entry(&change.message_id).or_default().push(change);
         }
         Changes {
@@ -101,11 +97,7 @@ impl<'a> Changes<'a> {
         delivery: &Delivery,
         until: Duration,
     ) -> Option<Duration> {
-        let changes = self
-            .by_message
-            .get(delivery.message_id.as_str())
-            .into_iter()
-            .flatten();
+        let changes = self.by_message.get(delivery.message_id.as_str()).into_iter().flatten();
         let mut ends = delivery.ended + delivery.visibility.max;
         for change in changes.filter(|change| change.began <= until) {
             if change.fate == Fate::Unknown {
@@ -149,11 +141,7 @@ mod tests {
         assert_eq!(found(check, &facts).len(), 1);
         facts.changes[0].ended = facts.deliveries[0].ended;
         facts.changes[0].began = facts.deliveries[0].began;
-        assert_eq!(
-            found(check, &facts),
-            [""; 0],
-            "it may have come before the delivery"
-        );
+        assert_eq!(found(check, &facts), [""; 0], "it may have come before the delivery");
     }
 
     /// The handle of a standard queue's message is good forever.

@@ -53,11 +53,8 @@ impl<'a> Visible<'a> {
         for delivery in &facts.deliveries {
             deliveries.entry(&delivery.message_id).or_default().push(delivery);
         }
-        let mut visible = Visible {
-            times: BTreeMap::new(),
-            spans: Vec::new(),
-            groups: BTreeMap::new(),
-        };
+        let mut visible =
+            Visible { times: BTreeMap::new(), spans: Vec::new(), groups: BTreeMap::new() };
         for (id, mut list) in deliveries {
             list.sort_by_key(|delivery| delivery.count);
             let mut before: Option<&Delivery> = None;
@@ -70,9 +67,7 @@ impl<'a> Visible<'a> {
                     Some(before)
                         if before.count + 1 == delivery.count && before.attempt.is_none() =>
                     {
-                        changes
-                            .surely_free_from(before, delivery.ended)
-                            .map(|free| free + margin)
+                        changes.surely_free_from(before, delivery.ended).map(|free| free + margin)
                     }
                     _ => None,
                 };
@@ -136,12 +131,7 @@ fn spans<'a>(times: &BTreeMap<&'a str, Vec<(Duration, Duration)>>) -> Vec<Span<'
     let all = times.iter();
     let mut spans: Vec<Span> = all
         .flat_map(|(id, times)| {
-            times.iter().map(|(from, to)| Span {
-                from: *from,
-                to: *to,
-                id,
-                last: *to,
-            })
+            times.iter().map(|(from, to)| Span { from: *from, to: *to, id, last: *to })
         })
         .collect();
     spans.sort_by_key(|span| (span.from, span.id));

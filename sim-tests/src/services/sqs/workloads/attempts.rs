@@ -42,10 +42,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
     }
     if rng.percent(50) {
         let mut other = rng.child("other consumer");
-        let what = Consuming {
-            visibility_s_max: 0,
-            ..Consuming::draw(&mut other)
-        };
+        let what = Consuming { visibility_s_max: 0, ..Consuming::draw(&mut other) };
         let (queue, load_end) = (queue.clone(), context.setting.load_end);
         work.push(Box::pin(async move {
             consume(queue, other, load_end, what).await;

@@ -74,9 +74,7 @@ pub(in crate::services) async fn drain(context: &Context, queue: &Queue) {
 
 pub(in crate::services) async fn received(queue: &Queue, input: Value) -> Vec<Value> {
     let outcome = queue.call("ReceiveMessage", input).await;
-    let messages = outcome
-        .done()
-        .and_then(|reply| reply["Messages"].as_array().cloned());
+    let messages = outcome.done().and_then(|reply| reply["Messages"].as_array().cloned());
     messages.unwrap_or_default()
 }
 
@@ -112,9 +110,7 @@ pub(in crate::services) async fn delete_batch(queue: &Queue, messages: &[Value])
     let entries: Vec<Value> = entries
         .map(|(id, message)| json!({"Id": id.to_string(), "ReceiptHandle": message["ReceiptHandle"]}))
         .collect();
-    queue
-        .call("DeleteMessageBatch", json!({"Entries": entries}))
-        .await;
+    queue.call("DeleteMessageBatch", json!({"Entries": entries})).await;
 }
 
 /// The consumers of a context, as futures.

@@ -26,10 +26,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
         true => fifo(&context, which),
         false => json!({}),
     };
-    let (name, label) = (
-        format!("{}-dead{end}", context.name),
-        format!("{}{DEAD}", context.name),
-    );
+    let (name, label) = (format!("{}-dead{end}", context.name), format!("{}{DEAD}", context.name));
     let dead = Queue::create(&context, &name, &label, attributes("dead letters")).await?;
     let mut attributes = attributes("it");
     let policy =

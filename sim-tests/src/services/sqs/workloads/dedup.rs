@@ -41,11 +41,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
     });
     let name = format!("{}.fifo", context.name);
     let queue = Queue::create(&context, &name, &context.name, attributes).await?;
-    let sent = Sent {
-        queue: queue.clone(),
-        by_content,
-        keys: Arc::default(),
-    };
+    let sent = Sent { queue: queue.clone(), by_content, keys: Arc::default() };
     let mut work = consumers(&context, &queue);
     for number in 0..2 {
         let rng = context.rng.child(&format!("producer {number}"));
@@ -97,11 +93,7 @@ impl Sent {
         if keys.is_empty() || rng.percent(60) {
             return None;
         }
-        let back = if rng.percent(50) {
-            keys.len().min(3)
-        } else {
-            keys.len()
-        };
+        let back = if rng.percent(50) { keys.len().min(3) } else { keys.len() };
         keys.get(keys.len() - 1 - rng.below(back)).cloned()
     }
 

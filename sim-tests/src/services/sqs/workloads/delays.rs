@@ -31,13 +31,8 @@ async fn run(context: Context) -> anyhow::Result<()> {
     what.delay_percent = 40;
     what.pause_ms = what.pause_ms.max(200);
     let load_end = context.setting.load_end;
-    let producer = produce(
-        queue.clone(),
-        format!("{}-p", queue.label),
-        rng.child("producer"),
-        load_end,
-        what,
-    );
+    let producer =
+        produce(queue.clone(), format!("{}-p", queue.label), rng.child("producer"), load_end, what);
     let changes = async {
         while now() < load_end {
             tokio::time::sleep(Duration::from_millis(rng.range(2_000..15_000))).await;

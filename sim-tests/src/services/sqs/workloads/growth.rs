@@ -73,10 +73,7 @@ async fn within_bounds(context: &Context, log_bytes: f64) -> anyhow::Result<()> 
         };
         seen += 1;
         let bounds = [
-            (
-                "millrace_wal_segments",
-                context.setting.live_segments as f64 + SEGMENTS_BEYOND,
-            ),
+            ("millrace_wal_segments", context.setting.live_segments as f64 + SEGMENTS_BEYOND),
             ("millrace_wal_queued_bytes", log_bytes),
             ("millrace_polls_waiting", OTHERS),
             ("millrace_requests_in_flight", OTHERS),
@@ -90,9 +87,6 @@ async fn within_bounds(context: &Context, log_bytes: f64) -> anyhow::Result<()> 
             );
         }
     }
-    ensure!(
-        seen > context.setting.nodes / 2,
-        "only {seen} nodes say what they keep"
-    );
+    ensure!(seen > context.setting.nodes / 2, "only {seen} nodes say what they keep");
     Ok(())
 }

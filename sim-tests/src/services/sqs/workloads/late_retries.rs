@@ -18,11 +18,7 @@ pub(super) const LATE_RETRIES: Workload = Workload {
 };
 
 /// The client's own timeouts, as botocore's legacy mode has them.
-const SLOW: Manner = Manner {
-    attempts: 8,
-    limit: Duration::from_secs(60),
-    ..Manner::PATIENT
-};
+const SLOW: Manner = Manner { attempts: 8, limit: Duration::from_secs(60), ..Manner::PATIENT };
 /// Replies of a call that are lost: four, so that the fifth attempt comes after four minutes.
 const LOST_MAX: u64 = 4;
 
@@ -50,10 +46,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
 const CALLS_AT_ONCE: usize = 20;
 
 async fn send(queue: Queue, number: usize, lost: u64) {
-    let manner = Manner {
-        lost: lost as usize,
-        ..SLOW
-    };
+    let manner = Manner { lost: lost as usize, ..SLOW };
     let input = json!({"MessageBody": format!("{}-{number}", queue.label)});
     queue.call_so(manner, "SendMessage", input).await;
 }

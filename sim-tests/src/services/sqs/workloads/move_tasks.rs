@@ -28,16 +28,10 @@ const PAUSE_MS: u64 = 800;
 async fn run(context: Context) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queues");
     let is_fifo = rng.percent(50);
-    let (end, attributes) = if is_fifo {
-        (".fifo", fifo(&context, "both"))
-    } else {
-        ("", json!({}))
-    };
+    let (end, attributes) =
+        if is_fifo { (".fifo", fifo(&context, "both")) } else { ("", json!({})) };
     let moved = format!("{}{MOVED}", context.name);
-    let (from, to) = (
-        format!("{}{end}", context.name),
-        format!("{}-to{end}", context.name),
-    );
+    let (from, to) = (format!("{}{end}", context.name), format!("{}-to{end}", context.name));
     let from = Queue::create(&context, &from, &context.name, attributes.clone()).await?;
     let to = Queue::create(&context, &to, &moved, attributes.clone()).await?;
     // Tasks can only start at a queue that another one has for its dead letters.
@@ -48,11 +42,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
     let name = format!("{}-unused{end}", context.name);
     Queue::create(&context, &name, &name, unused).await?;
 
-    let tasks = Tasks {
-        queue: from.clone(),
-        source,
-        target,
-    };
+    let tasks = Tasks { queue: from.clone(), source, target };
     let mut work = producers(&context, &from, is_fifo);
     if rng.percent(50) {
         work.extend(consumers(&context, &from));

@@ -42,10 +42,7 @@ async fn run(context: Context) -> anyhow::Result<()> {
         let slack = context.setting.clock_slack + Duration::from_millis(2);
         if let Some(deleted) = deleted {
             let free = deleted + TAKEN;
-            anyhow::ensure!(
-                now() + slack >= free,
-                "{name} could be used again before {free:?}"
-            );
+            anyhow::ensure!(now() + slack >= free, "{name} could be used again before {free:?}");
         }
         context.phase(&format!("works with {label}"));
         for handle in handles.drain(..) {
@@ -118,9 +115,7 @@ async fn consume(queue: &Queue, mut rng: Rng, end: Duration) -> Vec<Value> {
 /// A handle of the former life must be good for nothing.
 async fn try_old(queue: &Queue, rng: &mut Rng, handle: Value) {
     if rng.percent(50) {
-        queue
-            .call("DeleteMessage", json!({"ReceiptHandle": handle}))
-            .await;
+        queue.call("DeleteMessage", json!({"ReceiptHandle": handle})).await;
     } else {
         let input = json!({"ReceiptHandle": handle, "VisibilityTimeout": 0});
         queue.call("ChangeMessageVisibility", input).await;

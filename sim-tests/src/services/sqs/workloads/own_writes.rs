@@ -37,10 +37,7 @@ const HOLD_MS_MAX: u64 = 10_000;
 
 async fn run(context: Context) -> anyhow::Result<()> {
     let context = &context;
-    let pauses = Pauses {
-        before_ask_ms: 0,
-        after_ms: PAUSE_MS_MAX,
-    };
+    let pauses = Pauses { before_ask_ms: 0, after_ms: PAUSE_MS_MAX };
     try_join_all((0..QUEUES).map(|n| work(context, n, pauses))).await?;
     Ok(())
 }
@@ -77,9 +74,7 @@ pub(super) async fn work(context: &Context, n: usize, pauses: Pauses) -> anyhow:
             let messages = ask(&queue, *node).await;
             if pauses.before_ask_ms > 0 && number % 3 == 0 && !messages.is_empty() {
                 // The queue may be parked with its message in flight.
-                context
-                    .pause(&mut rng, pauses.before_ask_ms.min(HOLD_MS_MAX))
-                    .await;
+                context.pause(&mut rng, pauses.before_ask_ms.min(HOLD_MS_MAX)).await;
             }
             for message in &messages {
                 let input = json!({"ReceiptHandle": message["ReceiptHandle"]});
@@ -97,11 +92,7 @@ pub(super) async fn work(context: &Context, n: usize, pauses: Pauses) -> anyhow:
 
 /// What one node says is there, at once or never.
 async fn ask(queue: &Queue, node: u64) -> Vec<Value> {
-    let manner = Manner {
-        node: Some(node),
-        attempts: 1,
-        ..HASTY
-    };
+    let manner = Manner { node: Some(node), attempts: 1, ..HASTY };
     let input = json!({"MaxNumberOfMessages": 10, "MessageSystemAttributeNames": ["All"]});
     let received = queue.call_so(manner, "ReceiveMessage", input).await;
     let messages = received.done().and_then(|reply| reply["Messages"].as_array());

@@ -20,10 +20,7 @@ const QUEUES: usize = 4;
 /// which are parked at any time.
 pub fn seldom(context: Context, pause_max: Duration) -> Run {
     let ms = pause_max.as_millis() as u64;
-    let pauses = Pauses {
-        before_ask_ms: ms,
-        after_ms: ms,
-    };
+    let pauses = Pauses { before_ask_ms: ms, after_ms: ms };
     Box::pin(async move { own_writes::work(&context, 0, pauses).await })
 }
 
@@ -31,10 +28,7 @@ pub fn seldom(context: Context, pause_max: Duration) -> Run {
 const PAUSE_MS_MAX: u64 = 6_000;
 
 async fn run(context: Context) -> anyhow::Result<()> {
-    let pauses = Pauses {
-        before_ask_ms: PAUSE_MS_MAX,
-        after_ms: PAUSE_MS_MAX,
-    };
+    let pauses = Pauses { before_ask_ms: PAUSE_MS_MAX, after_ms: PAUSE_MS_MAX };
     let queues = (0..QUEUES).map(|n| own_writes::work(&context, n, pauses));
     try_join_all(queues).await?;
     Ok(())

@@ -28,10 +28,7 @@ async fn run(mut context: Context) -> anyhow::Result<()> {
     let poison = json!({"MessageBody": String::from_utf8_lossy(raft::planted::POISON)});
     while context.loading() {
         let sent = queue.call("SendMessage", poison.clone()).await;
-        ensure!(
-            !matches!(sent, Outcome::Done(_)),
-            "a poisoned message was acknowledged"
-        );
+        ensure!(!matches!(sent, Outcome::Done(_)), "a poisoned message was acknowledged");
         pause(&mut context.rng, 500).await;
         let is_late = now() + SURE > context.setting.load_end;
         let received = queue.call("ReceiveMessage", json!({"WaitTimeSeconds": 0})).await;

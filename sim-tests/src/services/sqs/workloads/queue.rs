@@ -103,21 +103,14 @@ impl Queue {
 
     /// Whether the queue says that it has no message in any state; None if it does not say.
     pub async fn is_empty(&self) -> Option<bool> {
-        let outcome = self
-            .call("GetQueueAttributes", json!({"AttributeNames": COUNTS}))
-            .await;
+        let outcome = self.call("GetQueueAttributes", json!({"AttributeNames": COUNTS})).await;
         let attributes = &outcome.done()?["Attributes"];
         Some(COUNTS.iter().all(|name| attributes[*name] == "0"))
     }
 }
 
 fn request<'a>(label: &'a str, operation: &'static str, input: Value) -> Request<'a> {
-    Request {
-        service: &SQS,
-        label,
-        operation,
-        input,
-    }
+    Request { service: &SQS, label, operation, input }
 }
 
 /// Puts what makes a queue FIFO to its other attributes.
@@ -134,8 +127,5 @@ fn texts(attributes: &Value) -> Value {
         Value::String(text) => text,
         other => other.to_string(),
     };
-    object
-        .into_iter()
-        .map(|(name, value)| (name, Value::String(text(value))))
-        .collect()
+    object.into_iter().map(|(name, value)| (name, Value::String(text(value)))).collect()
 }

@@ -48,10 +48,7 @@ fn conditions() {
         ("#none < :n", false),
         ("attribute_exists(#k)", true),
         ("attribute_exists(#m.n) AND attribute_exists(list[2].x)", true),
-        (
-            "attribute_not_exists(#none) and attribute_not_exists(list[3])",
-            true,
-        ),
+        ("attribute_not_exists(#none) and attribute_not_exists(list[3])", true),
         ("attribute_type(counter, :t)", true),
         ("attribute_type(owner, :t)", false),
         ("begins_with(owner, :w) AND begins_with(bytes, :b)", true),
@@ -140,9 +137,7 @@ fn every_placeholder_has_to_be_used() {
 fn updated(text: &str) -> Result<String, ApiError> {
     let update = Update::read(text, &mut placeholders())?;
     let after = update.apply(&item())?;
-    let roots = update
-        .paths()
-        .map(|path| super::path::Path::attribute(&path.root));
+    let roots = update.paths().map(|path| super::path::Path::attribute(&path.root));
     let roots: Vec<_> = roots.collect();
     Ok(String::from_utf8(item_text(&project(&after, &roots))).unwrap())
 }
@@ -157,28 +152,19 @@ fn updates() {
             "SET #none = if_not_exists(#none, :one) + :one, owner = if_not_exists(owner, :w)",
             r#"{"none":{"N":"2"},"owner":{"S":"worker-7"}}"#,
         ),
-        (
-            "SET #none = list_append(:l, :l)",
-            r#"{"none":{"L":[{"N":"9"},{"N":"9"}]}}"#,
-        ),
+        ("SET #none = list_append(:l, :l)", r#"{"none":{"L":[{"N":"9"},{"N":"9"}]}}"#),
         // All values are those from before.
         (
             "SET owner = #k, #none = owner REMOVE counter",
             r#"{"none":{"S":"worker-7"},"owner":{"S":"shard-1"}}"#,
         ),
-        (
-            "REMOVE list[0], list[1]",
-            r#"{"list":{"L":[{"M":{"x":{"N":"3"}}}]}}"#,
-        ),
+        ("REMOVE list[0], list[1]", r#"{"list":{"L":[{"M":{"x":{"N":"3"}}}]}}"#),
         (
             "SET list[9] = :one, list[0] = :w REMOVE list[2].x",
             r#"{"list":{"L":[{"S":"worker"},{"S":"two"},{"M":{}},{"N":"1"}]}}"#,
         ),
         ("REMOVE #none, owner", "{}"),
-        (
-            "ADD counter :n, #none :one",
-            r#"{"counter":{"N":"24"},"none":{"N":"1"}}"#,
-        ),
+        ("ADD counter :n, #none :one", r#"{"counter":{"N":"24"},"none":{"N":"1"}}"#),
         ("ADD tags :set", r#"{"tags":{"SS":["a","b","c"]}}"#),
         ("DELETE tags :set, #none :set", r#"{"tags":{"SS":["a"]}}"#),
     ] {
@@ -218,10 +204,7 @@ fn wrong_updates_are_rejected_in_aws_words() {
             "SET owner = owner + :one",
             "An operand in the update expression has an incorrect data type",
         ),
-        (
-            "ADD owner :one",
-            "An operand in the update expression has an incorrect data type",
-        ),
+        ("ADD owner :one", "An operand in the update expression has an incorrect data type"),
     ] {
         assert_eq!(updated(text).unwrap_err().message(), message, "{text}");
     }
@@ -231,21 +214,12 @@ fn wrong_updates_are_rejected_in_aws_words() {
 fn projections() {
     for (text, part) in [
         ("owner, #none", r#"{"owner":{"S":"worker-7"}}"#),
-        (
-            "list[2], list[0]",
-            r#"{"list":{"L":[{"N":"1"},{"M":{"x":{"N":"3"}}}]}}"#,
-        ),
-        (
-            "#m.inner.deep, #m.none",
-            r#"{"map":{"M":{"inner":{"M":{"deep":{"BOOL":true}}}}}}"#,
-        ),
+        ("list[2], list[0]", r#"{"list":{"L":[{"N":"1"},{"M":{"x":{"N":"3"}}}]}}"#),
+        ("#m.inner.deep, #m.none", r#"{"map":{"M":{"inner":{"M":{"deep":{"BOOL":true}}}}}}"#),
         ("owner.x, list.x, #m[0]", "{}"),
     ] {
         let paths = projection::read(text, &mut placeholders()).unwrap();
-        assert_eq!(
-            String::from_utf8(item_text(&project(&item(), &paths))).unwrap(),
-            part
-        );
+        assert_eq!(String::from_utf8(item_text(&project(&item(), &paths))).unwrap(), part);
     }
     assert!(projection::read("owner, owner", &mut placeholders()).is_err());
 }

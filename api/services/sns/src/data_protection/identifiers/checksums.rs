@@ -14,9 +14,7 @@ pub(super) fn letters_and_digits(value: &[u8]) -> Vec<u8> {
 
 /// A number of decimal digits.
 pub(super) fn number(digits: &[u32]) -> u64 {
-    digits
-        .iter()
-        .fold(0, |number, digit| number * 10 + u64::from(*digit))
+    digits.iter().fold(0, |number, digit| number * 10 + u64::from(*digit))
 }
 
 /// The Luhn check, used by credit cards and Canadian social insurance numbers.
@@ -27,9 +25,8 @@ pub(super) fn luhn(value: &[u8]) -> bool {
 pub(super) fn is_luhn(digits: &[u32]) -> bool {
     let doubled = |digit: u32| if digit > 4 { 2 * digit - 9 } else { 2 * digit };
     let digits = digits.iter().rev().enumerate();
-    let sum: u32 = digits
-        .map(|(place, digit)| if place % 2 == 1 { doubled(*digit) } else { *digit })
-        .sum();
+    let sum: u32 =
+        digits.map(|(place, digit)| if place % 2 == 1 { doubled(*digit) } else { *digit }).sum();
     sum.is_multiple_of(10)
 }
 
@@ -46,11 +43,7 @@ pub(super) fn iban(value: &[u8]) -> bool {
 
 /// The weighted sum of digits.
 pub(super) fn weighted(digits: &[u32], weights: impl IntoIterator<Item = u32>) -> u32 {
-    digits
-        .iter()
-        .zip(weights)
-        .map(|(digit, weight)| digit * weight)
-        .sum()
+    digits.iter().zip(weights).map(|(digit, weight)| digit * weight).sum()
 }
 
 /// Whether one digit is repeated all along, which most checksums let pass.

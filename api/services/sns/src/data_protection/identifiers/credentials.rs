@@ -5,32 +5,21 @@ use super::Row;
 /// Matches the content between a key's begin and end lines. It stops at the next such line.
 macro_rules! key {
     ($kind:literal) => {
-        concat!(
-            "-----BEGIN ",
-            $kind,
-            "-----(?:[^-]|-{1,4}[^-])*(?:-----END ",
-            $kind,
-            "-----)?"
-        )
+        concat!("-----BEGIN ", $kind, "-----(?:[^-]|-{1,4}[^-])*(?:-----END ", $kind, "-----)?")
     };
 }
 
 pub(super) const ROWS: &[Row] = &[
-    Row::free("AwsSecretKey", r"[a-z0-9/+]{40,}=*")
-        .checked(aws_secret)
-        .near(&[
-            "aws_secret_access_key",
-            "credentials",
-            "secret access key",
-            "secret key",
-            "set-awscredential",
-        ]),
+    Row::free("AwsSecretKey", r"[a-z0-9/+]{40,}=*").checked(aws_secret).near(&[
+        "aws_secret_access_key",
+        "credentials",
+        "secret access key",
+        "secret key",
+        "set-awscredential",
+    ]),
     Row::free("OpenSshPrivateKey", key!("OPENSSH PRIVATE KEY")),
     Row::free("PgpPrivateKey", key!("PGP PRIVATE KEY BLOCK")),
-    Row::free(
-        "PkcsPrivateKey",
-        key!("(?:(?:RSA|DSA|EC|ENCRYPTED) )?PRIVATE KEY"),
-    ),
+    Row::free("PkcsPrivateKey", key!("(?:(?:RSA|DSA|EC|ENCRYPTED) )?PRIVATE KEY")),
     // Its lines end in text as they do, or in JSON with escapes.
     Row::free(
         "PuttyPrivateKey",

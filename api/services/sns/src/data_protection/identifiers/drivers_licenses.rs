@@ -98,16 +98,11 @@ const SPANISH: &[&str] = &[
 
 /// A country's licences.
 const fn of(name: &'static str, keywords: &'static [&'static str]) -> Row {
-    Row::word(name, r"[A-Z0-9][A-Z0-9/-]{3,19}")
-        .checked(four_digits)
-        .near(keywords)
+    Row::word(name, r"[A-Z0-9][A-Z0-9/-]{3,19}").checked(four_digits).near(keywords)
 }
 
 pub(super) const ROWS: &[Row] = &[
-    of(
-        "DriversLicense-AT",
-        &["führerschein", "fuhrerschein", "führerschein republik österreich"],
-    ),
+    of("DriversLicense-AT", &["führerschein", "fuhrerschein", "führerschein republik österreich"]),
     of("DriversLicense-AU", ENGLISH),
     of("DriversLicense-BE", BELGIAN),
     of(
@@ -140,12 +135,7 @@ pub(super) const ROWS: &[Row] = &[
     of("DriversLicense-DK", &["kørekort", "kørekortnummer"]),
     of(
         "DriversLicense-EE",
-        &[
-            "juhi litsentsi number",
-            "juhiloa number",
-            "juhiluba",
-            "juhiluba number",
-        ],
+        &["juhi litsentsi number", "juhiloa number", "juhiluba", "juhiluba number"],
     ),
     of("DriversLicense-ES", SPANISH),
     of(
@@ -162,10 +152,7 @@ pub(super) const ROWS: &[Row] = &[
     ),
     of("DriversLicense-FR", &["permis de conduire"]),
     of("DriversLicense-GB", ENGLISH),
-    of(
-        "DriversLicense-GR",
-        &["άδεια οδήγησης", "δεια οδήγησης", "adeia odigisis"],
-    ),
+    of("DriversLicense-GR", &["άδεια οδήγησης", "δεια οδήγησης", "adeia odigisis"]),
     of("DriversLicense-HR", &["vozačka dozvola"]),
     of(
         "DriversLicense-HU",
@@ -181,12 +168,7 @@ pub(super) const ROWS: &[Row] = &[
     of("DriversLicense-IE", &["ceadúnas tiomána"]),
     of(
         "DriversLicense-IT",
-        &[
-            "patente di guida",
-            "patente di guida numero",
-            "patente guida",
-            "patente guida numero",
-        ],
+        &["patente di guida", "patente di guida numero", "patente guida", "patente guida numero"],
     ),
     of("DriversLicense-LT", &["vairuotojo pažymėjimas"]),
     of("DriversLicense-LU", &["fahrerlaubnis", "führerschäin"]),
@@ -203,19 +185,10 @@ pub(super) const ROWS: &[Row] = &[
         ],
     ),
     of("DriversLicense-MT", &["liċenzja tas-sewqan"]),
-    of(
-        "DriversLicense-NL",
-        &["permis de conduire", "rijbewijs", "rijbewijsnummer"],
-    ),
-    of(
-        "DriversLicense-PL",
-        &["numer licencyjny", "prawo jazdy", "zezwolenie na prowadzenie"],
-    ),
+    of("DriversLicense-NL", &["permis de conduire", "rijbewijs", "rijbewijsnummer"]),
+    of("DriversLicense-PL", &["numer licencyjny", "prawo jazdy", "zezwolenie na prowadzenie"]),
     of("DriversLicense-PT", PORTUGUESE),
-    of(
-        "DriversLicense-RO",
-        &["numărul permisului de conducere", "permis de conducere"],
-    ),
+    of("DriversLicense-RO", &["numărul permisului de conducere", "permis de conducere"]),
     of(
         "DriversLicense-SE",
         &[

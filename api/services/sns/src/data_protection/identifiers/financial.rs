@@ -87,26 +87,70 @@ const TEST_CARDS: [u64; 47] = [
 ];
 
 pub(super) const ROWS: &[Row] = &[
-    Row::word("BankAccountNumber-DE", r"DE\d{2}(?:[ -]?\d{4}){4}[ -]?\d{2}")
+    Row::word("BankAccountNumber-DE", r"DE\d{2}(?:[ -]?\d{4}){4}[ -]?\d{2}").checked(iban).near(&[
+        "account code",
+        "account number",
+        "accountno#",
+        "accountnumber#",
+        "bankleitzahl",
+        "bban",
+        "customer account id",
+        "customer account number",
+        "customer bank account id",
+        "geheimzahl",
+        "iban",
+        "kartennummer",
+        "kontonummer",
+        "kreditkartennummer",
+        "sepa",
+    ]),
+    Row::word("BankAccountNumber-ES", r"ES\d{2}(?:[ -]?\d{4}){5}").checked(iban).near(&[
+        "account code",
+        "account number",
+        "accountno#",
+        "accountnumber#",
+        "bban",
+        "código cuenta",
+        "código cuenta bancaria",
+        "cuenta cliente id",
+        "customer account ID",
+        "customer account number",
+        "customer bank account id",
+        "iban",
+        "número cuenta bancaria cliente",
+        "número cuenta cliente",
+    ]),
+    Row::word("BankAccountNumber-FR", r"FR\d{2}(?:[ -]?[A-Z0-9]{4}){5}[ -]?[A-Z0-9]{3}")
         .checked(iban)
         .near(&[
             "account code",
             "account number",
             "accountno#",
             "accountnumber#",
-            "bankleitzahl",
+            "bban",
+            "code bancaire",
+            "compte bancaire",
+            "customer account id",
+            "customer account number",
+            "customer bank account id",
+            "iban",
+            "numéro de compte",
+        ]),
+    Row::word("BankAccountNumber-GB", r"GB\d{2}[ -]?[A-Z]{4}(?:[ -]?\d{4}){3}[ -]?\d{2}")
+        .checked(iban)
+        .near(&[
+            "account code",
+            "account number",
+            "accountno#",
+            "accountnumber#",
             "bban",
             "customer account id",
             "customer account number",
             "customer bank account id",
-            "geheimzahl",
             "iban",
-            "kartennummer",
-            "kontonummer",
-            "kreditkartennummer",
             "sepa",
         ]),
-    Row::word("BankAccountNumber-ES", r"ES\d{2}(?:[ -]?\d{4}){5}")
+    Row::word("BankAccountNumber-IT", r"IT\d{2}(?:[ -]?[A-Z0-9]{4}){5}[ -]?[A-Z0-9]{3}")
         .checked(iban)
         .near(&[
             "account code",
@@ -114,71 +158,14 @@ pub(super) const ROWS: &[Row] = &[
             "accountno#",
             "accountnumber#",
             "bban",
-            "código cuenta",
-            "código cuenta bancaria",
-            "cuenta cliente id",
-            "customer account ID",
+            "codice bancario",
+            "conto bancario",
+            "customer account id",
             "customer account number",
             "customer bank account id",
             "iban",
-            "número cuenta bancaria cliente",
-            "número cuenta cliente",
+            "numero di conto",
         ]),
-    Row::word(
-        "BankAccountNumber-FR",
-        r"FR\d{2}(?:[ -]?[A-Z0-9]{4}){5}[ -]?[A-Z0-9]{3}",
-    )
-    .checked(iban)
-    .near(&[
-        "account code",
-        "account number",
-        "accountno#",
-        "accountnumber#",
-        "bban",
-        "code bancaire",
-        "compte bancaire",
-        "customer account id",
-        "customer account number",
-        "customer bank account id",
-        "iban",
-        "numéro de compte",
-    ]),
-    Row::word(
-        "BankAccountNumber-GB",
-        r"GB\d{2}[ -]?[A-Z]{4}(?:[ -]?\d{4}){3}[ -]?\d{2}",
-    )
-    .checked(iban)
-    .near(&[
-        "account code",
-        "account number",
-        "accountno#",
-        "accountnumber#",
-        "bban",
-        "customer account id",
-        "customer account number",
-        "customer bank account id",
-        "iban",
-        "sepa",
-    ]),
-    Row::word(
-        "BankAccountNumber-IT",
-        r"IT\d{2}(?:[ -]?[A-Z0-9]{4}){5}[ -]?[A-Z0-9]{3}",
-    )
-    .checked(iban)
-    .near(&[
-        "account code",
-        "account number",
-        "accountno#",
-        "accountnumber#",
-        "bban",
-        "codice bancario",
-        "conto bancario",
-        "customer account id",
-        "customer account number",
-        "customer bank account id",
-        "iban",
-        "numero di conto",
-    ]),
     Row::word("BankAccountNumber-US", r"\d{6,17}").near(&[
         "bank account",
         "bank acct",

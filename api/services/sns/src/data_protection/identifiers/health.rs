@@ -55,11 +55,7 @@ pub(super) const ROWS: &[Row] = &[
     ]),
     // The number of the card: 80 for health, a country, an institution, and a serial number.
     Row::word("HealthInsuranceCardNumber-EU", r"80(?:[ -]?\d){18}").near(EUROPEAN_CARD),
-    Row::word(
-        "HealthInsuranceClaimNumber-US",
-        r"\d{3}-?\d{2}-?\d{4}-?[A-Z][A-Z0-9]?",
-    )
-    .near(&[
+    Row::word("HealthInsuranceClaimNumber-US", r"\d{3}-?\d{2}-?\d{4}-?[A-Z][A-Z0-9]?").near(&[
         "health insurance claim number",
         "hic no",
         "hic no.",
@@ -85,17 +81,16 @@ pub(super) const ROWS: &[Row] = &[
         r"\d{4}-\d{4}-\d{2}|\d{5}-\d{3}-\d{2}|\d{5}-\d{4}-\d{1,2}|\d{10,11}",
     )
     .near(&["national drug code", "ndc"]),
-    Row::word("NationalProviderId-US", r"[12]\d{9}")
-        .checked(provider)
-        .near(&["hipaa", "n.p.i", "national provider", "npi"]),
+    Row::word("NationalProviderId-US", r"[12]\d{9}").checked(provider).near(&[
+        "hipaa",
+        "n.p.i",
+        "national provider",
+        "npi",
+    ]),
     Row::word("NhsNumber-GB", r"\d{3}[ -]?\d{3}[ -]?\d{4}")
         .checked(health_service)
         .near(&["national health service", "NHS"]),
-    Row::word(
-        "PersonalHealthNumber-CA",
-        r"\d{4}[ -]?\d{3}[ -]?\d{3}|\d{5}-?\d{4}",
-    )
-    .near(&[
+    Row::word("PersonalHealthNumber-CA", r"\d{4}[ -]?\d{3}[ -]?\d{3}|\d{5}-?\d{4}").near(&[
         "canada healthcare number",
         "msp number",
         "personal healthcare number",

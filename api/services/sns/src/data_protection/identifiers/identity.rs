@@ -4,15 +4,12 @@ use super::Row;
 use super::checksums::{digits, letters_and_digits, luhn, number};
 
 /// The number of INSEE, which is also that of social security: sex, year, month, place, and a key.
-pub(super) const FRENCH: &str = concat!(
-    r"[12] ?\d{2} ?(?:0[1-9]|1[0-2]|[2-9]\d) ?(?:\d{2}|2[AB])",
-    r" ?\d{3} ?\d{3} ?\d{2}"
-);
+pub(super) const FRENCH: &str =
+    concat!(r"[12] ?\d{2} ?(?:0[1-9]|1[0-2]|[2-9]\d) ?(?:\d{2}|2[AB])", r" ?\d{3} ?\d{3} ?\d{2}");
 /// The letters that follow from the number of a Spanish document.
 const SPANISH_LETTERS: &[u8; 23] = b"TRWAGMYFPDXBNJZSQVHLCKE";
-const ITALIAN_ODD: [u32; 26] = [
-    1, 0, 5, 7, 9, 13, 15, 17, 19, 21, 2, 4, 18, 20, 11, 3, 6, 8, 12, 14, 16, 10, 22, 25, 24, 23,
-];
+const ITALIAN_ODD: [u32; 26] =
+    [1, 0, 5, 7, 9, 13, 15, 17, 19, 21, 2, 4, 18, 20, 11, 3, 6, 8, 12, 14, 16, 10, 22, 25, 24, 23];
 
 pub(super) const ROWS: &[Row] = &[
     Row::word("InseeCode-FR", FRENCH).checked(french).near(&[
@@ -52,26 +49,24 @@ pub(super) const ROWS: &[Row] = &[
         "personal id",
         "personalausweis",
     ]),
-    Row::word("NationalIdentificationNumber-ES", r"\d{8}[ -]?[A-Z]")
-        .checked(spanish)
-        .near(&[
-            "dni",
-            "dni#",
-            "dninúmero#",
-            "documento nacional de identidad",
-            "identidad único",
-            "identidadúnico#",
-            "insurance number",
-            "national identification number",
-            "national identity",
-            "nationalid#",
-            "nationalidno#",
-            "número nacional identidad",
-            "personal identification number",
-            "personal identity no",
-            "unique identity number",
-            "uniqueid#",
-        ]),
+    Row::word("NationalIdentificationNumber-ES", r"\d{8}[ -]?[A-Z]").checked(spanish).near(&[
+        "dni",
+        "dni#",
+        "dninúmero#",
+        "documento nacional de identidad",
+        "identidad único",
+        "identidadúnico#",
+        "insurance number",
+        "national identification number",
+        "national identity",
+        "nationalid#",
+        "nationalidno#",
+        "número nacional identidad",
+        "personal identification number",
+        "personal identity no",
+        "unique identity number",
+        "uniqueid#",
+    ]),
     Row::word(
         "NationalIdentificationNumber-IT",
         concat!(
@@ -115,21 +110,18 @@ pub(super) const ROWS: &[Row] = &[
         "passportno",
         "passportno#",
     ]),
-    Row::word(
-        "PassportNumber-DE",
-        r"[CFGHJKLMNPRTVWXYZ][CFGHJKLMNPRTVWXYZ0-9]{8}\d?",
-    )
-    .checked(|value| !digits(value).is_empty())
-    .near(&[
-        "ausstellungsdatum",
-        "ausstellungsort",
-        "geburtsdatum",
-        "passport",
-        "passports",
-        "reisepass",
-        "reisepass–nr",
-        "reisepassnummer",
-    ]),
+    Row::word("PassportNumber-DE", r"[CFGHJKLMNPRTVWXYZ][CFGHJKLMNPRTVWXYZ0-9]{8}\d?")
+        .checked(|value| !digits(value).is_empty())
+        .near(&[
+            "ausstellungsdatum",
+            "ausstellungsort",
+            "geburtsdatum",
+            "passport",
+            "passports",
+            "reisepass",
+            "reisepass–nr",
+            "reisepassnummer",
+        ]),
     Row::word("PassportNumber-ES", r"[A-Z]{2,3}-?\d{6}").near(&[
         "españa pasaporte",
         "libreta pasaporte",
@@ -191,14 +183,12 @@ pub(super) const ROWS: &[Row] = &[
         "résident permanent non",
     ]),
     Row::word("RgNumber-BR", r"\d{1,2}\.?\d{3}\.?\d{3}-?[0-9X]").near(&["registro geral", "rg"]),
-    Row::word("SocialInsuranceNumber-CA", r"\d{3}[ -]?\d{3}[ -]?\d{3}")
-        .checked(luhn)
-        .near(&[
-            "canadian id",
-            "numéro d'assurance sociale",
-            "social insurance number",
-            "sin",
-        ]),
+    Row::word("SocialInsuranceNumber-CA", r"\d{3}[ -]?\d{3}[ -]?\d{3}").checked(luhn).near(&[
+        "canadian id",
+        "numéro d'assurance sociale",
+        "social insurance number",
+        "sin",
+    ]),
     Row::word("Ssn-ES", r"\d{2}[ /-]?\d{8}[ /-]?\d{2}").near(&[
         "número de la seguridad social",
         "social security no.",
@@ -255,11 +245,7 @@ fn italian(value: &[u8]) -> bool {
                 letter => letter - b'A',
             };
             // Places count from 1.
-            if place % 2 == 0 {
-                ITALIAN_ODD[usize::from(value)]
-            } else {
-                u32::from(value)
-            }
+            if place % 2 == 0 { ITALIAN_ODD[usize::from(value)] } else { u32::from(value) }
         })
         .sum();
     u32::from(letter - b'A') == sum % 26

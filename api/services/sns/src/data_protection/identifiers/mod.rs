@@ -46,31 +46,17 @@ struct Row {
 impl Row {
     /// A value that begins and ends with letters or digits, and is a separate word.
     const fn word(name: &'static str, pattern: &'static str) -> Row {
-        Row {
-            name,
-            pattern,
-            is_word: true,
-            restarts: true,
-            keywords: &[],
-            check: |_| true,
-        }
+        Row { name, pattern, is_word: true, restarts: true, keywords: &[], check: |_| true }
     }
 
     /// A value whose pattern defines its own boundaries.
     const fn free(name: &'static str, pattern: &'static str) -> Row {
-        Row {
-            is_word: false,
-            restarts: false,
-            ..Row::word(name, pattern)
-        }
+        Row { is_word: false, restarts: false, ..Row::word(name, pattern) }
     }
 
     /// Disables searching inside candidates that fail the check.
     const fn whole(self) -> Row {
-        Row {
-            restarts: false,
-            ..self
-        }
+        Row { restarts: false, ..self }
     }
 
     /// Requires one of these keywords nearby.
@@ -122,11 +108,7 @@ static KNOWN: LazyLock<Vec<CachedFinder>> = LazyLock::new(|| {
     let mut add =
         |name: &'static str, row: &Row| match known.iter_mut().find(|known| known.name == name) {
             Some(known) => known.rows.push(*row),
-            None => known.push(CachedFinder {
-                name,
-                rows: vec![*row],
-                finder: OnceLock::new(),
-            }),
+            None => known.push(CachedFinder { name, rows: vec![*row], finder: OnceLock::new() }),
         };
     for row in tables.into_iter().flatten() {
         add(row.name, row);
@@ -152,10 +134,7 @@ pub(super) fn managed(identifier: &str) -> Rejected<Arc<Finder>> {
              through"
         ));
     }
-    let known = KNOWN
-        .iter()
-        .find(|known| known.name == name)
-        .ok_or_else(unknown)?;
+    let known = KNOWN.iter().find(|known| known.name == name).ok_or_else(unknown)?;
     if let Some(finder) = known.finder.get() {
         return Ok(finder.clone());
     }
@@ -172,9 +151,6 @@ pub(super) fn managed(identifier: &str) -> Rejected<Arc<Finder>> {
 fn name(identifier: &str) -> Option<&str> {
     let (partition, rest) = identifier.strip_prefix("arn:")?.split_once(":dataprotection:")?;
     let (_region, rest) = rest.split_once(':')?;
-    let name = rest
-        .strip_prefix("aws")
-        .unwrap_or(rest)
-        .strip_prefix(":data-identifier/")?;
+    let name = rest.strip_prefix("aws").unwrap_or(rest).strip_prefix(":data-identifier/")?;
     partition.starts_with("aws").then_some(name)
 }

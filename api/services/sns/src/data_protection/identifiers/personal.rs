@@ -21,15 +21,7 @@ pub(super) const ROWS: &[Row] = &[
             r"\d{1,2}(?:st|nd|rd|th)?,?[ /-]\d{2,4}"
         ),
     )
-    .near(&[
-        "dob",
-        "date of birth",
-        "birthdate",
-        "birth date",
-        "birthday",
-        "b-day",
-        "bday",
-    ]),
+    .near(&["dob", "date of birth", "birthdate", "birth date", "birthday", "b-day", "bday"]),
     // Letters of all alphabets count: they have bytes from 80 on.
     Row::free(
         "EmailAddress",
@@ -39,9 +31,7 @@ pub(super) const ROWS: &[Row] = &[
         ),
     ),
     // More than four parts is not an IP address.
-    Row::word("IpAddress", r"\d{1,3}(?:\.\d{1,3}){3,}")
-        .checked(parses::<Ipv4Addr>)
-        .whole(),
+    Row::word("IpAddress", r"\d{1,3}(?:\.\d{1,3}){3,}").checked(parses::<Ipv4Addr>).whole(),
     // `std::fs` is not an address, and `::` alone is the unspecified address.
     Row::free(
         "IpAddress",
@@ -51,19 +41,16 @@ pub(super) const ROWS: &[Row] = &[
         ),
     )
     .checked(|value| value.len() > 2 && parses::<Ipv6Addr>(value)),
-    Row::free(
-        "LatLong",
-        r"(?:\\[nrt]-?|\B-|\b)\d{1,2}\.\d{2,} ?[,;/ ] ?-?\d{1,3}\.\d{2,}\b",
-    )
-    .checked(coordinates)
-    .near(&[
-        "coordinate",
-        "coordinates",
-        "lat long",
-        "latitude longitude",
-        "location",
-        "position",
-    ]),
+    Row::free("LatLong", r"(?:\\[nrt]-?|\B-|\b)\d{1,2}\.\d{2,} ?[,;/ ] ?-?\d{1,3}\.\d{2,}\b")
+        .checked(coordinates)
+        .near(&[
+            "coordinate",
+            "coordinates",
+            "lat long",
+            "latitude longitude",
+            "location",
+            "position",
+        ]),
     Row::word(
         "PostalCode-CA",
         r"(?-i:[ABCEGHJ-NPRSTVXY]\d[ABCEGHJ-NPRSTV-Z][ -]?\d[ABCEGHJ-NPRSTV-Z]\d)",

@@ -48,13 +48,6 @@ pub(super) const ROWS: &[Row] = &[
     Row::free("PhoneNumber-IT", r"(?:\+|\b00)39(?:[ ./-]?\d){6,11}\b"),
     Row::free("PhoneNumber-IT", r"\b[03](?:[ ./-]?\d){5,10}\b").near(KEYWORDS),
     // Canada has the same form.
-    Row::free(
-        "PhoneNumber-US",
-        r"(?:\+1[ .-]?|\b1[ .-])\(?[2-9]\d{2}\)?[ .-]?\d{3}[ .-]?\d{4}\b",
-    ),
-    Row::free(
-        "PhoneNumber-US",
-        r"(?:\b|\()[2-9]\d{2}\)?[ .-]?\d{3}[ .-]?\d{4}\b",
-    )
-    .near(KEYWORDS),
+    Row::free("PhoneNumber-US", r"(?:\+1[ .-]?|\b1[ .-])\(?[2-9]\d{2}\)?[ .-]?\d{3}[ .-]?\d{4}\b"),
+    Row::free("PhoneNumber-US", r"(?:\b|\()[2-9]\d{2}\)?[ .-]?\d{3}[ .-]?\d{4}\b").near(KEYWORDS),
 ];

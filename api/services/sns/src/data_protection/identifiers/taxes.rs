@@ -44,34 +44,28 @@ pub(super) const ROWS: &[Row] = &[
         r"9\d{2}[ -]?(?:5\d|6[0-5]|7\d|8[0-8]|9[0-24-9])[ -]?\d{4}",
     )
     .near(&["individual taxpayer identification number", "itin", "i.t.i.n."]),
-    Row::word("NieNumber-ES", r"[XYZ][ -]?\d{7}[ -]?[A-Z]")
-        .checked(spanish)
-        .near(SPANISH),
+    Row::word("NieNumber-ES", r"[XYZ][ -]?\d{7}[ -]?[A-Z]").checked(spanish).near(SPANISH),
     Row::word("NifNumber-ES", r"(?:\d{8}|[KLM][ -]?\d{7})[ -]?[A-Z]")
         .checked(spanish)
         .near(SPANISH),
-    Row::word("TaxId-DE", r"[1-9]\d(?: ?\d{3}){3}")
-        .checked(german)
-        .near(&[
-            "identifikationsnummer",
-            "steuer id",
-            "steueridentifikationsnummer",
-            "steuernummer",
-            "tax id",
-            "tax identification number",
-            "tax number",
-        ]),
+    Row::word("TaxId-DE", r"[1-9]\d(?: ?\d{3}){3}").checked(german).near(&[
+        "identifikationsnummer",
+        "steuer id",
+        "steueridentifikationsnummer",
+        "steuernummer",
+        "tax id",
+        "tax identification number",
+        "tax number",
+    ]),
     Row::word("TaxId-ES", r"[A-HJNP-SUVW]-?\d{7}-?[0-9A-J]").near(SPANISH),
-    Row::word("TaxId-FR", r"[0-3]\d(?: ?\d{2})(?: ?\d{3}){3}")
-        .checked(french)
-        .near(&[
-            "numéro d'identification fiscale",
-            "tax id",
-            "tax identification number",
-            "tax number",
-            "tin",
-            "tin#",
-        ]),
+    Row::word("TaxId-FR", r"[0-3]\d(?: ?\d{2})(?: ?\d{3}){3}").checked(french).near(&[
+        "numéro d'identification fiscale",
+        "tax id",
+        "tax identification number",
+        "tax number",
+        "tin",
+        "tin#",
+    ]),
     Row::word("TaxId-GB", r"\d{5} ?\d{5}").near(&[
         "paye",
         "tax id",

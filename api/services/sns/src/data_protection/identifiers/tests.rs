@@ -24,49 +24,25 @@ const TEXTS: &[(&str, &[&str])] = &[
     ),
     (
         "BankAccountNumber-ES",
-        &[
-            "iban «ES91 2100 0418 4502 0005 1332»",
-            "iban ES92 2100 0418 4502 0005 1332",
-        ],
+        &["iban «ES91 2100 0418 4502 0005 1332»", "iban ES92 2100 0418 4502 0005 1332"],
     ),
     (
         "BankAccountNumber-FR",
-        &[
-            "iban «FR1420041010050500013M02606»",
-            "iban FR1420041010050500013M02607",
-        ],
+        &["iban «FR1420041010050500013M02606»", "iban FR1420041010050500013M02607"],
     ),
     (
         "BankAccountNumber-GB",
-        &[
-            "iban «GB29 NWBK 6016 1331 9268 19»",
-            "iban GB29 NWBK 6016 1331 9268 18",
-        ],
+        &["iban «GB29 NWBK 6016 1331 9268 19»", "iban GB29 NWBK 6016 1331 9268 18"],
     ),
     (
         "BankAccountNumber-IT",
-        &[
-            "iban «IT60X0542811101000000123456»",
-            "iban IT60X0542811101000000123457",
-        ],
+        &["iban «IT60X0542811101000000123456»", "iban IT60X0542811101000000123457"],
     ),
-    (
-        "BankAccountNumber-US",
-        &["bank account «123456789»", "bank account 12345"],
-    ),
+    ("BankAccountNumber-US", &["bank account «123456789»", "bank account 12345"]),
     ("CepCode-BR", &["CEP «01310-100»", "CEP 1310-100"]),
-    (
-        "Cnpj-BR",
-        &["CNPJ «11.222.333/0001-81»", "CNPJ 11.222.333/0001-82"],
-    ),
-    (
-        "CpfCode-BR",
-        &["CPF «529.982.247-25»", "CPF 529.982.247-26", "CPF 111.111.111-11"],
-    ),
-    (
-        "CreditCardExpiration",
-        &["expiry «09/27»", "expiry «2027-09»", "expiry 13/27"],
-    ),
+    ("Cnpj-BR", &["CNPJ «11.222.333/0001-81»", "CNPJ 11.222.333/0001-82"]),
+    ("CpfCode-BR", &["CPF «529.982.247-25»", "CPF 529.982.247-26", "CPF 111.111.111-11"]),
+    ("CreditCardExpiration", &["expiry «09/27»", "expiry «2027-09»", "expiry 13/27"]),
     (
         "CreditCardMagneticStripe",
         &[
@@ -97,11 +73,7 @@ const TEXTS: &[(&str, &[&str])] = &[
     ),
     (
         "DrugEnforcementAgencyNumber-US",
-        &[
-            "DEA number «AB1234563»",
-            "DEA number «F91234563»",
-            "DEA number AB1234564",
-        ],
+        &["DEA number «AB1234563»", "DEA number «F91234563»", "DEA number AB1234564"],
     ),
     (
         "EmailAddress",
@@ -112,33 +84,17 @@ const TEXTS: &[(&str, &[&str])] = &[
             "jane@localhost, @jane, jane@, a@b.c",
         ],
     ),
-    (
-        "HealthInsuranceCardNumber-EU",
-        &["EHIC «80756001234567890123»", "EHIC 123456789"],
-    ),
-    (
-        "HealthInsuranceClaimNumber-US",
-        &["HICN «123-45-6789A»", "HICN 123-45-6789"],
-    ),
+    ("HealthInsuranceCardNumber-EU", &["EHIC «80756001234567890123»", "EHIC 123456789"]),
+    ("HealthInsuranceClaimNumber-US", &["HICN «123-45-6789A»", "HICN 123-45-6789"]),
     (
         "HealthInsuranceNumber-FR",
-        &[
-            "carte vitale «2 55 08 14 168 025 38»",
-            "carte vitale 255081416802539",
-        ],
+        &["carte vitale «2 55 08 14 168 025 38»", "carte vitale 255081416802539"],
     ),
     ("HealthcareProcedureCode-US", &["HCPCS «J1100»", "HCPCS Z1100"]),
-    (
-        "IndividualTaxIdentificationNumber-US",
-        &["ITIN «912-70-1234»", "ITIN 912-10-1234"],
-    ),
+    ("IndividualTaxIdentificationNumber-US", &["ITIN «912-70-1234»", "ITIN 912-10-1234"]),
     (
         "InseeCode-FR",
-        &[
-            "insee «255081416802538»",
-            "insee «185052A00401567»",
-            "insee 255081416802539",
-        ],
+        &["insee «255081416802538»", "insee «185052A00401567»", "insee 255081416802539"],
     ),
     (
         "IpAddress",
@@ -156,30 +112,18 @@ const TEXTS: &[(&str, &[&str])] = &[
             "position 41.948614, 187.655311",
         ],
     ),
-    (
-        "MedicareBeneficiaryNumber-US",
-        &["MBI «1EG4-TE5-MK73»", "MBI 1BG4-TE5-MK73"],
-    ),
+    ("MedicareBeneficiaryNumber-US", &["MBI «1EG4-TE5-MK73»", "MBI 1BG4-TE5-MK73"]),
     ("NationalDrugCode-US", &["NDC «0777-3105-02»", "NDC 777-310-02"]),
     (
         "NationalIdentificationNumber-DE",
         &["Ausweisnummer «L01X00T471»", "Ausweisnummer CFGHJKLMN, L01X"],
     ),
-    (
-        "NationalIdentificationNumber-ES",
-        &["DNI «12345678Z»", "DNI 12345678A"],
-    ),
+    ("NationalIdentificationNumber-ES", &["DNI «12345678Z»", "DNI 12345678A"]),
     (
         "NationalIdentificationNumber-IT",
-        &[
-            "codice fiscale «RSSMRA85T10A562S»",
-            "codice fiscale RSSMRA85T10A562T",
-        ],
+        &["codice fiscale «RSSMRA85T10A562S»", "codice fiscale RSSMRA85T10A562T"],
     ),
-    (
-        "NationalInsuranceNumber-GB",
-        &["NINO «AB 12 34 56 C»", "NINO AB 12 34 56 E, QQ 12 34 56 C"],
-    ),
+    ("NationalInsuranceNumber-GB", &["NINO «AB 12 34 56 C»", "NINO AB 12 34 56 E, QQ 12 34 56 C"]),
     ("NationalProviderId-US", &["NPI «1234567893»", "NPI 1234567890"]),
     ("NhsNumber-GB", &["NHS «943 476 5919»", "NHS 943 476 5918"]),
     ("NieNumber-ES", &["NIE «X1234567L»", "NIE X1234567M"]),
@@ -192,34 +136,13 @@ const TEXTS: &[(&str, &[&str])] = &[
         ],
     ),
     ("PassportNumber-CA", &["passport «AB123456»", "passport AB12345"]),
-    (
-        "PassportNumber-DE",
-        &["Reisepass «C01X00T47»", "Reisepass CFGHJKLMN"],
-    ),
-    (
-        "PassportNumber-ES",
-        &["pasaporte «AAA123456»", "pasaporte A123456"],
-    ),
-    (
-        "PassportNumber-FR",
-        &["passeport «12AB34567»", "passeport 12A345678"],
-    ),
-    (
-        "PassportNumber-GB",
-        &["passport number «123456789»", "passport number 12345678"],
-    ),
-    (
-        "PassportNumber-IT",
-        &["passaporto «AA1234567»", "passaporto AA123456"],
-    ),
-    (
-        "PassportNumber-US",
-        &["passport «C12345678»", "passport 12345678"],
-    ),
-    (
-        "PermanentResidenceNumber-CA",
-        &["PR number «RA0302123456»", "PR number RA03021"],
-    ),
+    ("PassportNumber-DE", &["Reisepass «C01X00T47»", "Reisepass CFGHJKLMN"]),
+    ("PassportNumber-ES", &["pasaporte «AAA123456»", "pasaporte A123456"]),
+    ("PassportNumber-FR", &["passeport «12AB34567»", "passeport 12A345678"]),
+    ("PassportNumber-GB", &["passport number «123456789»", "passport number 12345678"]),
+    ("PassportNumber-IT", &["passaporto «AA1234567»", "passaporto AA123456"]),
+    ("PassportNumber-US", &["passport «C12345678»", "passport 12345678"]),
+    ("PermanentResidenceNumber-CA", &["PR number «RA0302123456»", "PR number RA03021"]),
     ("PersonalHealthNumber-CA", &["PHN «9876 543 210»", "PHN 98765"]),
     (
         "PgpPrivateKey",
@@ -233,35 +156,14 @@ const TEXTS: &[(&str, &[&str])] = &[
     ),
     (
         "PhoneNumber",
-        &[
-            "«+1 206 555 0100», «+49 (0)171 1234567», phone («206) 555-0100»",
-            "order 2065550100",
-        ],
+        &["«+1 206 555 0100», «+49 (0)171 1234567», phone («206) 555-0100»", "order 2065550100"],
     ),
-    (
-        "PhoneNumber-BR",
-        &["telefone («11) 91234-5678»", "«+55 11 91234-5678»", "1234-5678"],
-    ),
-    (
-        "PhoneNumber-DE",
-        &["Tel. «0171/1234567»", "«+49 171 1234567»", "0171/1234567"],
-    ),
-    (
-        "PhoneNumber-ES",
-        &["phone «612 345 678»", "«+34 612 345 678»", "612 345 678"],
-    ),
-    (
-        "PhoneNumber-FR",
-        &["tel «01 23 45 67 89»", "«+33 1 23 45 67 89»", "01 23 45 67 89"],
-    ),
-    (
-        "PhoneNumber-GB",
-        &["mobile «07700 900123»", "«+44 7700 900123»", "07700 900123"],
-    ),
-    (
-        "PhoneNumber-IT",
-        &["phone «312 345 6789»", "«+39 312 345 6789»", "312 345 6789"],
-    ),
+    ("PhoneNumber-BR", &["telefone («11) 91234-5678»", "«+55 11 91234-5678»", "1234-5678"]),
+    ("PhoneNumber-DE", &["Tel. «0171/1234567»", "«+49 171 1234567»", "0171/1234567"]),
+    ("PhoneNumber-ES", &["phone «612 345 678»", "«+34 612 345 678»", "612 345 678"]),
+    ("PhoneNumber-FR", &["tel «01 23 45 67 89»", "«+33 1 23 45 67 89»", "01 23 45 67 89"]),
+    ("PhoneNumber-GB", &["mobile «07700 900123»", "«+44 7700 900123»", "07700 900123"]),
+    ("PhoneNumber-IT", &["phone «312 345 6789»", "«+39 312 345 6789»", "312 345 6789"]),
     (
         "PhoneNumber-US",
         &[
@@ -278,10 +180,7 @@ const TEXTS: &[(&str, &[&str])] = &[
             "-----BEGIN CERTIFICATE-----\nMIIE\n-----END CERTIFICATE-----",
         ],
     ),
-    (
-        "PostalCode-CA",
-        &["Ottawa, «K1A 0B1»", "K1D 0B1, a1b2c3, D1A 0B1"],
-    ),
+    ("PostalCode-CA", &["Ottawa, «K1A 0B1»", "K1D 0B1, a1b2c3, D1A 0B1"]),
     (
         "PuttyPrivateKey",
         &[
@@ -294,10 +193,7 @@ const TEXTS: &[(&str, &[&str])] = &[
         ],
     ),
     ("RgNumber-BR", &["RG «12.345.678-9»", "RG 12.345"]),
-    (
-        "SocialInsuranceNumber-CA",
-        &["SIN «046 454 286»", "SIN 046 454 287"],
-    ),
+    ("SocialInsuranceNumber-CA", &["SIN «046 454 286»", "SIN 046 454 287"]),
     ("Ssn-ES", &["SSN «28/12345678/40»", "SSN 28/1234567/40"]),
     (
         "Ssn-US",
@@ -310,22 +206,13 @@ const TEXTS: &[(&str, &[&str])] = &[
             "ssn ......................................................... 123-45-6789",
         ],
     ),
-    (
-        "TaxId-DE",
-        &["Steuer-ID «86 095 742 719»", "Steuer-ID 86 095 742 718"],
-    ),
+    ("TaxId-DE", &["Steuer-ID «86 095 742 719»", "Steuer-ID 86 095 742 718"]),
     ("TaxId-ES", &["CIF «A58818501»", "CIF I58818501"]),
-    (
-        "TaxId-FR",
-        &["tax id «30 23 217 600 053»", "tax id 30 23 217 600 054"],
-    ),
+    ("TaxId-FR", &["tax id «30 23 217 600 053»", "tax id 30 23 217 600 054"]),
     ("TaxId-GB", &["UTR «12345 67890»", "UTR 1234 67890"]),
     (
         "VehicleIdentificationNumber",
-        &[
-            "VIN «1HGCM82633A004352»",
-            "VIN 1HGCM82633A0O4352, 12345678901234567",
-        ],
+        &["VIN «1HGCM82633A004352»", "VIN 1HGCM82633A0O4352, 12345678901234567"],
     ),
     ("ZipCode-US", &["ZIP code «98109-1234»", "ZIP code 9810"]),
 ];
@@ -359,10 +246,7 @@ fn values_are_found_and_false_friends_are_not() {
 
 #[test]
 fn each_identifier_has_a_true_and_a_false_friend() {
-    for known in KNOWN
-        .iter()
-        .filter(|known| !known.name.starts_with("DriversLicense-"))
-    {
+    for known in KNOWN.iter().filter(|known| !known.name.starts_with("DriversLicense-")) {
         let texts = TEXTS.iter().find(|(name, _)| *name == known.name);
         let (_, texts) = texts.unwrap_or_else(|| panic!("no text for {}", known.name));
         assert!(texts[0].contains('«'), "{}", known.name);
@@ -392,11 +276,8 @@ fn each_keyword_counts() {
             wrong.push(format!("{}: found without a keyword", row.name));
         }
         for keyword in row.keywords {
-            for keyword in [
-                keyword.to_string(),
-                keyword.replace(' ', "_"),
-                keyword.to_uppercase(),
-            ] {
+            for keyword in [keyword.to_string(), keyword.replace(' ', "_"), keyword.to_uppercase()]
+            {
                 if !found(row.name, &format!("{keyword} {value}")).contains(&marked) {
                     wrong.push(format!("{}: not found after {keyword}", row.name));
                 }
@@ -419,10 +300,7 @@ fn what_cannot_be_found_is_rejected() {
         "arn:aws:iam::aws:data-identifier/EmailAddress",
         "EmailAddress",
     ] {
-        assert_eq!(
-            rejected(identifier),
-            format!("Unknown data identifier {identifier}")
-        );
+        assert_eq!(rejected(identifier), format!("Unknown data identifier {identifier}"));
     }
     let china = "arn:aws-cn:dataprotection::aws:data-identifier/EmailAddress";
     assert!(managed(china).is_ok());

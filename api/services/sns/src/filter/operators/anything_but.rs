@@ -15,10 +15,7 @@ pub(super) fn read(operand: &Node<'_>) -> Result<Test, PolicyError> {
         let reason = "Anything-But expression name not found";
         return Err(PolicyError::new(reason));
     };
-    if !matches!(
-        operator.as_str(),
-        "prefix" | "suffix" | "equals-ignore-case" | "wildcard"
-    ) {
+    if !matches!(operator.as_str(), "prefix" | "suffix" | "equals-ignore-case" | "wildcard") {
         let reason = format!("Unsupported anything-but pattern: {operator}");
         return Err(PolicyError::new(reason));
     }

@@ -109,11 +109,7 @@ fn affix(operand: &Node<'_>, name: &str, part: Part) -> Result<Test, PolicyError
         }
         [(inner, operand), more @ ..] if inner == "equals-ignore-case" => {
             let test = ignoring_case(operand, part)?;
-            if more.is_empty() {
-                Ok(test)
-            } else {
-                Err(PolicyError::new(ONE_KEY))
-            }
+            if more.is_empty() { Ok(test) } else { Err(PolicyError::new(ONE_KEY)) }
         }
         [(inner, _), ..] => {
             let reason = format!("Unsupported {name} pattern: {inner}");

@@ -49,10 +49,7 @@ fn looks_like_one(text: &str) -> bool {
 impl Network {
     /// The network of a single address.
     pub(super) fn of_one(address: Address) -> Network {
-        Network {
-            first: address.clone(),
-            last: address,
-        }
+        Network { first: address.clone(), last: address }
     }
 
     /// Reads CIDR notation, such as `10.0.0.0/24`. AWS rejects networks of a single address.
@@ -70,11 +67,7 @@ impl Network {
             return Err(PolicyError::new(reason));
         };
         let Some(address) = parse_ip(ip) else {
-            let what = if looks_like_one(ip) {
-                "Invalid"
-            } else {
-                "Nonstandard"
-            };
+            let what = if looks_like_one(ip) { "Invalid" } else { "Nonstandard" };
             return Err(PolicyError::new(format!("{what} IP address: {ip}")));
         };
         let (version, bits_max) = if address.is_ipv4() { (4, 32) } else { (6, 128) };

@@ -8,10 +8,8 @@ fn bodies_match_as_on_aws() {
     let mut policy = "";
     let lines = include_str!("bodies.txt").lines();
     for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
-        let Some((sign, body)) = line
-            .trim_start()
-            .split_once(' ')
-            .filter(|_| line.starts_with(' '))
+        let Some((sign, body)) =
+            line.trim_start().split_once(' ').filter(|_| line.starts_with(' '))
         else {
             policy = line;
             continue;
@@ -27,14 +25,7 @@ fn bodies_match_as_on_aws() {
 
 #[test]
 fn a_body_that_is_no_json_object_matches_nothing() {
-    for body in [
-        "plain",
-        r#"[{"a":"x"}]"#,
-        r#""a""#,
-        "",
-        r#"{"b":1"#,
-        r#"{"a":"x"} {}"#,
-    ] {
+    for body in ["plain", r#"[{"a":"x"}]"#, r#""a""#, "", r#"{"b":1"#, r#"{"a":"x"} {}"#] {
         let filtered = filter(Scope::MessageBody, r#"{"a":[{"exists":false}]}"#, &[], body);
         assert_eq!(filtered, unmatched(Unmatched::InvalidBody), "{body}");
     }
@@ -52,20 +43,13 @@ fn a_body_with_too_many_filtered_values_matches_nothing() {
 }
 
 /// A policy, attributes as triples of name, type and value, and why they do not match, if so.
-type Case = (
-    &'static str,
-    &'static [(&'static str, &'static str, &'static str)],
-    Option<Unmatched>,
-);
+type Case =
+    (&'static str, &'static [(&'static str, &'static str, &'static str)], Option<Unmatched>);
 
 const NO: Option<Unmatched> = Some(Unmatched::ByAttributes);
 
 const ATTRIBUTES: &[Case] = &[
-    (
-        r#"{"x":["a"]}"#,
-        &[("x", "String", "a"), ("y", "String", "b")],
-        None,
-    ),
+    (r#"{"x":["a"]}"#, &[("x", "String", "a"), ("y", "String", "b")], None),
     (r#"{"x":["a"]}"#, &[("y", "String", "a")], NO),
     (r#"{"x":["a"]}"#, &[("x", "String.custom", "a")], None),
     (r#"{"a.b":["x"]}"#, &[("a.b", "String", "x")], None),
@@ -74,76 +58,28 @@ const ATTRIBUTES: &[Case] = &[
     (r#"{"x":[100]}"#, &[("x", "Number.int", "+1.0e2")], None),
     (r#"{"x":[100]}"#, &[("x", "String", "100")], NO),
     (r#"{"x":["100"]}"#, &[("x", "Number", "100")], NO),
-    (
-        r#"{"x":[{"anything-but":"100"}]}"#,
-        &[("x", "Number", "100")],
-        None,
-    ),
-    (
-        r#"{"x":[{"numeric":["=",100]}]}"#,
-        &[("x", "Number", "100.0")],
-        None,
-    ),
+    (r#"{"x":[{"anything-but":"100"}]}"#, &[("x", "Number", "100")], None),
+    (r#"{"x":[{"numeric":["=",100]}]}"#, &[("x", "Number", "100.0")], None),
     (r#"{"x":[{"numeric":["=",100]}]}"#, &[("x", "String", "100")], NO),
     // Arrays.
     (r#"{"x":["a"]}"#, &[("x", "String.Array", r#"["b","a"]"#)], None),
     (r#"{"x":["a"]}"#, &[("x", "String.Array", r#"["b"]"#)], NO),
-    (
-        r#"{"x":[null]}"#,
-        &[("x", "String.Array", r#"[1,true,null]"#)],
-        None,
-    ),
-    (
-        r#"{"x":[{"numeric":["<",2]}]}"#,
-        &[("x", "String.Array", r#"["a",1]"#)],
-        None,
-    ),
-    (
-        r#"{"x":[{"anything-but":["a","b"]}]}"#,
-        &[("x", "String.Array", r#"["a","c"]"#)],
-        None,
-    ),
-    (
-        r#"{"x":[{"anything-but":["a","b"]}]}"#,
-        &[("x", "String.Array", r#"["a","b"]"#)],
-        NO,
-    ),
-    (
-        r#"{"x":["a"]}"#,
-        &[("x", "String.Array", r#"["a""#)],
-        Some(Unmatched::InvalidAttributes),
-    ),
-    (
-        r#"{"x":["a"]}"#,
-        &[("x", "String.Array", r#"[["a"]]"#)],
-        Some(Unmatched::InvalidAttributes),
-    ),
-    (
-        r#"{"x":["a"]}"#,
-        &[("x", "String", "a"), ("y", "String.Array", "?")],
-        None,
-    ),
+    (r#"{"x":[null]}"#, &[("x", "String.Array", r#"[1,true,null]"#)], None),
+    (r#"{"x":[{"numeric":["<",2]}]}"#, &[("x", "String.Array", r#"["a",1]"#)], None),
+    (r#"{"x":[{"anything-but":["a","b"]}]}"#, &[("x", "String.Array", r#"["a","c"]"#)], None),
+    (r#"{"x":[{"anything-but":["a","b"]}]}"#, &[("x", "String.Array", r#"["a","b"]"#)], NO),
+    (r#"{"x":["a"]}"#, &[("x", "String.Array", r#"["a""#)], Some(Unmatched::InvalidAttributes)),
+    (r#"{"x":["a"]}"#, &[("x", "String.Array", r#"[["a"]]"#)], Some(Unmatched::InvalidAttributes)),
+    (r#"{"x":["a"]}"#, &[("x", "String", "a"), ("y", "String.Array", "?")], None),
     // Only `exists` sees binary attributes.
     (r#"{"x":[{"exists":true}]}"#, &[("x", "Binary", "a")], None),
     (r#"{"x":[{"exists":false}]}"#, &[("x", "Binary", "a")], NO),
-    (
-        r#"{"x":["a",{"anything-but":"b"},{"prefix":""}]}"#,
-        &[("x", "Binary", "a")],
-        NO,
-    ),
+    (r#"{"x":["a",{"anything-but":"b"},{"prefix":""}]}"#, &[("x", "Binary", "a")], NO),
     // A message without attributes matches no policy.
     (r#"{"x":[{"exists":false}]}"#, &[("y", "String", "a")], None),
     (r#"{"x":[{"exists":false}]}"#, &[], Some(Unmatched::NoAttributes)),
-    (
-        r#"{"x":[null,{"anything-but":"a"}]}"#,
-        &[("y", "String", "a")],
-        NO,
-    ),
-    (
-        r#"{"$or":[{"x":["a"]},{"y":["b"]}]}"#,
-        &[("y", "String", "b")],
-        None,
-    ),
+    (r#"{"x":[null,{"anything-but":"a"}]}"#, &[("y", "String", "a")], NO),
+    (r#"{"$or":[{"x":["a"]},{"y":["b"]}]}"#, &[("y", "String", "b")], None),
 ];
 
 #[test]
@@ -156,15 +92,9 @@ fn attributes_match_as_on_aws() {
 }
 
 fn matched() -> Filtered<&'static str> {
-    Filtered {
-        matching: vec!["it"],
-        unmatched: [].into(),
-    }
+    Filtered { matching: vec!["it"], unmatched: [].into() }
 }
 
 fn unmatched(reason: Unmatched) -> Filtered<&'static str> {
-    Filtered {
-        matching: vec![],
-        unmatched: [(reason, 1)].into(),
-    }
+    Filtered { matching: vec![], unmatched: [(reason, 1)].into() }
 }

@@ -30,11 +30,7 @@ pub(super) fn matches(policy: &Value, message: &Value) -> bool {
 }
 
 fn join(path: &str, key: &str) -> String {
-    if path.is_empty() {
-        key.to_owned()
-    } else {
-        format!("{path}.{key}")
-    }
+    if path.is_empty() { key.to_owned() } else { format!("{path}.{key}") }
 }
 
 fn flatten(
@@ -73,9 +69,7 @@ fn branches(path: &str, policy: &Value, mut before: Vec<Branch>) -> Vec<Branch> 
     for (key, value) in policy.as_object().unwrap() {
         before = match value {
             Value::Array(objects) if key == "$or" => {
-                let each = objects
-                    .iter()
-                    .map(|object| branches(path, object, before.clone()));
+                let each = objects.iter().map(|object| branches(path, object, before.clone()));
                 each.flatten().collect()
             }
             Value::Array(wanted) => {
@@ -96,10 +90,7 @@ fn hold(conditions: &[(&String, &Vec<Value>)], fields: &[Field], chosen: &Indice
         return true;
     };
     let agrees = |field: &&Field| {
-        let mut common = field
-            .indices
-            .iter()
-            .filter(|(array, _)| chosen.contains_key(array));
+        let mut common = field.indices.iter().filter(|(array, _)| chosen.contains_key(array));
         field.key == **key && common.all(|(array, index)| chosen[array] == *index)
     };
     let found = || fields.iter().filter(agrees);
@@ -107,13 +98,11 @@ fn hold(conditions: &[(&String, &Vec<Value>)], fields: &[Field], chosen: &Indice
         if wanted["exists"] == false {
             return found().next().is_none() && hold(rest, fields, chosen);
         }
-        found()
-            .filter(|field| accepts(wanted, &field.value))
-            .any(|field| {
-                let mut chosen = chosen.clone();
-                chosen.extend(&field.indices);
-                hold(rest, fields, &chosen)
-            })
+        found().filter(|field| accepts(wanted, &field.value)).any(|field| {
+            let mut chosen = chosen.clone();
+            chosen.extend(&field.indices);
+            hold(rest, fields, &chosen)
+        })
     })
 }
 
@@ -130,9 +119,7 @@ fn accepts(wanted: &Value, value: &Value) -> bool {
             Value::Object(inner) => {
                 let (operator, texts) = inner.iter().next().unwrap();
                 let texts = texts.as_array().unwrap();
-                !texts
-                    .iter()
-                    .any(|text| accepts(&serde_json::json!({ operator: text }), value))
+                !texts.iter().any(|text| accepts(&serde_json::json!({ operator: text }), value))
             }
             _ => !equal(operand, value),
         },

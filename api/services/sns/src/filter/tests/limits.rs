@@ -14,10 +14,7 @@ const WILDCARDS: &str = "Wildcard complexity too high";
 
 /// Why a policy is rejected; empty if it is not.
 fn rejection(scope: Scope, policy: &str) -> String {
-    FilterPolicy::parse(policy, scope)
-        .err()
-        .map(|error| error.to_string())
-        .unwrap_or_default()
+    FilterPolicy::parse(policy, scope).err().map(|error| error.to_string()).unwrap_or_default()
 }
 
 /// A list of different strings.
@@ -68,9 +65,7 @@ fn many_branches_cost_no_time() {
     let parts = (0..3_500).map(|number| format!(r#""p{number}":{or}"#));
     let policy = format!("{{{}}}", parts.collect::<Vec<_>>().join(","));
     assert_eq!(rejection(BODY, &policy), TOO_MANY_KEYS);
-    let many = iter::repeat_n(r#"{"a":["1"]}"#, 20_000)
-        .collect::<Vec<_>>()
-        .join(",");
+    let many = iter::repeat_n(r#"{"a":["1"]}"#, 20_000).collect::<Vec<_>>().join(",");
     assert_eq!(rejection(BODY, &format!(r#"{{"$or":[{many}]}}"#)), TOO_COMPLEX);
 }
 

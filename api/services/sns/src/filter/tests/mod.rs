@@ -19,13 +19,10 @@ fn filter(
     body: &str,
 ) -> Filtered<&'static str> {
     let policy = FilterPolicy::parse(policy, scope).unwrap_or_else(|e| panic!("{policy}: {e}"));
-    let attributes = attributes
-        .iter()
-        .map(|(name, data_type, value)| attribute(name, data_type, value));
-    Matcher::new([("it", &policy)]).filter(&Published {
-        attributes: &attributes.collect::<Vec<_>>(),
-        body: body.as_bytes(),
-    })
+    let attributes =
+        attributes.iter().map(|(name, data_type, value)| attribute(name, data_type, value));
+    Matcher::new([("it", &policy)])
+        .filter(&Published { attributes: &attributes.collect::<Vec<_>>(), body: body.as_bytes() })
 }
 
 fn attribute(name: &str, data_type: &str, value: &str) -> MessageAttribute {

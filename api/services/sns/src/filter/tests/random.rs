@@ -97,10 +97,7 @@ impl Random {
             policy.insert(self.pick(&KEYS).to_owned(), member);
         }
         if depth < 3 && self.below(4) == 0 {
-            let objects = [
-                self.policy(depth + 1, depth_max),
-                self.policy(depth + 1, depth_max),
-            ];
+            let objects = [self.policy(depth + 1, depth_max), self.policy(depth + 1, depth_max)];
             policy.insert("$or".to_owned(), json!(objects));
         }
         policy.into()
@@ -135,10 +132,7 @@ fn check(
 ) -> usize {
     let matcher = Matcher::new(policies.iter().map(|(_, parsed)| parsed).enumerate());
     let body = message.to_string();
-    let filtered = matcher.filter(&Published {
-        attributes,
-        body: body.as_bytes(),
-    });
+    let filtered = matcher.filter(&Published { attributes, body: body.as_bytes() });
     for (number, (policy, _)) in policies.iter().enumerate() {
         let expected = interpreter::matches(policy, message);
         let found = filtered.matching.contains(&number);

@@ -64,9 +64,7 @@ mod tests {
         ] {
             assert!(!is_whole(broken), "{broken:?}");
         }
-        let tags: Vec<u8> = elements(&[2, 1, 7, 5, 0, 4, 9])
-            .map(|element| element.tag)
-            .collect();
+        let tags: Vec<u8> = elements(&[2, 1, 7, 5, 0, 4, 9]).map(|element| element.tag).collect();
         assert_eq!(tags, [2, 5]);
     }
 }

@@ -170,21 +170,12 @@ impl fmt::Debug for Credentials {
     /// Hides the key.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Credentials::ServiceAccount {
-                client_email,
-                project_id,
-                ..
-            } => f
+            Credentials::ServiceAccount { client_email, project_id, .. } => f
                 .debug_struct("ServiceAccount")
                 .field("client_email", client_email)
                 .field("project_id", project_id)
                 .finish_non_exhaustive(),
-            Credentials::SigningKey {
-                key_id,
-                team_id,
-                bundle_id,
-                ..
-            } => f
+            Credentials::SigningKey { key_id, team_id, bundle_id, .. } => f
                 .debug_struct("SigningKey")
                 .field("key_id", key_id)
                 .field("team_id", team_id)
@@ -222,12 +213,7 @@ mod tests {
     fn google_wants_a_service_account() {
         let read = of(&[(CREDENTIAL, &file(|_| ()))]).unwrap();
         assert!(read.fit(Platform::Gcm) && !read.fit(Platform::Apns));
-        let Credentials::ServiceAccount {
-            private_key,
-            token_uri,
-            ..
-        } = &read
-        else {
+        let Credentials::ServiceAccount { private_key, token_uri, .. } = &read else {
             panic!("{read:?}");
         };
         assert_eq!((private_key.as_str(), token_uri.as_str()), (KEY, TOKEN_URI));

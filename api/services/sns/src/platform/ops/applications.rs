@@ -77,9 +77,7 @@ pub mod delete_platform_application {
         type Wire = OnlyApplication;
 
         fn check(wire: OnlyApplication, caller: &Caller) -> Result<Input, ApiError> {
-            Ok(Input {
-                application: wire.application(caller)?,
-            })
+            Ok(Input { application: wire.application(caller)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -113,9 +111,7 @@ pub mod list_platform_applications {
         fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
             let (region, account) = (caller.region.as_str(), caller.account.as_str());
             let list = ["ListPlatformApplications", region, account];
-            Ok(Input {
-                page: Page::check(wire.next_token, &list, ApplicationRef::read)?,
-            })
+            Ok(Input { page: Page::check(wire.next_token, &list, ApplicationRef::read)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -175,9 +171,7 @@ pub mod get_platform_application_attributes {
     impl Output {
         /// Builds the output from all of an application's attributes.
         pub fn new(attributes: &Map) -> Output {
-            Output {
-                attributes: shown(attributes),
-            }
+            Output { attributes: shown(attributes) }
         }
     }
 }
@@ -226,10 +220,7 @@ pub mod set_platform_application_attributes {
 
         fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
             let application = wire::application(wire.platform_application_arn, caller)?;
-            Ok(Input {
-                given: wire::attributes(wire.attributes)?,
-                application,
-            })
+            Ok(Input { given: wire::attributes(wire.attributes)?, application })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {

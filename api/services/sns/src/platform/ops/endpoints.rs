@@ -74,9 +74,7 @@ pub mod delete_endpoint {
         type Wire = OnlyEndpoint;
 
         fn check(wire: OnlyEndpoint, caller: &Caller) -> Result<Input, ApiError> {
-            Ok(Input {
-                endpoint: wire.endpoint(caller)?,
-            })
+            Ok(Input { endpoint: wire.endpoint(caller)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -147,15 +145,10 @@ pub mod list_endpoints_by_platform_application {
             endpoints: impl Iterator<Item = (u64, EndpointRef, DeviceAttributes)>,
         ) -> Output {
             let (endpoints, next_token) = page.fill(endpoints, |(number, ..)| *number);
-            let show =
-                |(_, endpoint_arn, attributes): (u64, EndpointRef, DeviceAttributes)| Endpoint {
-                    endpoint_arn,
-                    attributes: attributes.to_map(),
-                };
-            Output {
-                endpoints: endpoints.into_iter().map(show).collect(),
-                next_token,
-            }
+            let show = |(_, endpoint_arn, attributes): (u64, EndpointRef, DeviceAttributes)| {
+                Endpoint { endpoint_arn, attributes: attributes.to_map() }
+            };
+            Output { endpoints: endpoints.into_iter().map(show).collect(), next_token }
         }
     }
 }
@@ -176,9 +169,7 @@ pub mod get_endpoint_attributes {
     impl Output {
         /// Shows an endpoint's attributes.
         pub fn new(attributes: &DeviceAttributes) -> Output {
-            Output {
-                attributes: attributes.to_map(),
-            }
+            Output { attributes: attributes.to_map() }
         }
     }
 }

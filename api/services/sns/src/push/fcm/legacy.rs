@@ -35,11 +35,7 @@ const APPLE_ALERT: &Names = &[
     ("body_loc_key", "loc-key"),
     ("body_loc_args", "loc-args"),
 ];
-const APPLE: &Names = &[
-    ("sound", "sound"),
-    ("click_action", "category"),
-    ("badge", "badge"),
-];
+const APPLE: &Names = &[("sound", "sound"), ("click_action", "category"), ("badge", "badge")];
 const WEB: &Names = &[
     ("title", "title"),
     ("body", "body"),
@@ -98,10 +94,9 @@ fn apple(former: &Object, notification: &Object) -> Object {
     let mut aps = renamed(notification, APPLE);
     aps.retain(|name, value| name != "badge" || value.is_u64());
     put(&mut aps, "alert", renamed(notification, APPLE_ALERT));
-    for (name, here) in [
-        ("content_available", "content-available"),
-        ("mutable_content", "mutable-content"),
-    ] {
+    for (name, here) in
+        [("content_available", "content-available"), ("mutable_content", "mutable-content")]
+    {
         if former.get(name) == Some(&Value::Bool(true)) {
             aps.insert(here.to_owned(), 1.into());
         }
@@ -113,11 +108,7 @@ fn apple(former: &Object, notification: &Object) -> Object {
 fn renamed(members: &Object, names: &Names) -> Object {
     let rename = |(former, present): &(&str, &str)| {
         let value = members.get(*former)?.clone();
-        let value = if former.ends_with("_args") {
-            list(value)
-        } else {
-            value
-        };
+        let value = if former.ends_with("_args") { list(value) } else { value };
         Some(((*present).to_owned(), value))
     };
     names.iter().filter_map(rename).collect()

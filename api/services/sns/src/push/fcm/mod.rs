@@ -78,13 +78,7 @@ pub struct FcmClaims<'a> {
 /// The claims of the service account of that address. The access token lasts an hour.
 pub fn claims<'a>(client_email: &'a str, token_uri: &'a str, now: Timestamp) -> FcmClaims<'a> {
     let iat = now.as_millis() / 1000;
-    FcmClaims {
-        iss: client_email,
-        scope: SCOPE,
-        aud: token_uri,
-        iat,
-        exp: iat + ACCESS_SECONDS,
-    }
+    FcmClaims { iss: client_email, scope: SCOPE, aud: token_uri, iat, exp: iat + ACCESS_SECONDS }
 }
 
 #[cfg(test)]
@@ -94,11 +88,7 @@ mod tests {
 
     fn body(text: &str, structured: bool, ttl: Option<&'static str>) -> Value {
         let attributes = ttl.map(|ttl| attribute("GCM.TTL", ttl));
-        let message = Message {
-            text,
-            structured,
-            attributes: attributes.as_slice(),
-        };
+        let message = Message { text, structured, attributes: attributes.as_slice() };
         let request = request("shop-1", "t", &message);
         assert_eq!(request.path, "/v1/projects/shop-1/messages:send");
         serde_json::from_str(&request.body).unwrap()
@@ -125,11 +115,7 @@ mod tests {
         for structured in [false, true] {
             let text = if structured { "plain" } else { r#"{"a":1}"# };
             let body = body(text, structured, Some("99999999"));
-            let expected = if structured {
-                &json!({ "default": "plain" })
-            } else {
-                &data
-            };
+            let expected = if structured { &json!({ "default": "plain" }) } else { &data };
             assert_eq!(&body["message"]["data"], expected);
             assert_eq!(body["message"]["android"]["ttl"], "2419200s");
             assert_eq!(body["message"]["token"], "t");

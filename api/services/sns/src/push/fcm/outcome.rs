@@ -40,10 +40,7 @@ pub fn outcome(status: u16, body: &[u8]) -> PushOutcome {
     }
     let answer: Answer = serde_json::from_slice(body).unwrap_or_default();
     let failure = answer.error;
-    let own_code = failure
-        .details
-        .iter()
-        .find_map(|detail| detail.error_code.as_deref());
+    let own_code = failure.details.iter().find_map(|detail| detail.error_code.as_deref());
     let code = own_code.unwrap_or(&failure.status);
     let reason = match code {
         "" => format!("status {status}"),
@@ -94,12 +91,7 @@ mod tests {
             gone("UNREGISTERED: Not found.")
         );
         assert_eq!(
-            of(
-                403,
-                "PERMISSION_DENIED",
-                "Other sender.",
-                code("SENDER_ID_MISMATCH")
-            ),
+            of(403, "PERMISSION_DENIED", "Other sender.", code("SENDER_ID_MISMATCH")),
             gone("SENDER_ID_MISMATCH: Other sender.")
         );
         let message = "The registration token is not a valid FCM registration token";

@@ -41,9 +41,7 @@ pub mod get_sms_attributes {
         type Wire = Wire;
 
         fn check(wire: Wire, _: &Caller) -> Result<Input, ApiError> {
-            Ok(Input {
-                names: wire.attributes.unwrap_or_default().member,
-            })
+            Ok(Input { names: wire.attributes.unwrap_or_default().member })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -90,9 +88,7 @@ pub mod set_sms_attributes {
         fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
             let attributes = wire.attributes.filter(|attributes| !attributes.is_empty());
             let attributes = required(attributes, "attributes")?;
-            Ok(Input {
-                change: SmsAttributes::check(attributes, &caller.account)?,
-            })
+            Ok(Input { change: SmsAttributes::check(attributes, &caller.account)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -130,9 +126,7 @@ pub mod list_origination_numbers {
             let (region, account) = (caller.region.as_str(), caller.account.as_str());
             let list = ["ListOriginationNumbers", region, account];
             let page = Page::check(wire.next_token, &list, PhoneNumber::parse)?;
-            Ok(Input {
-                page: page.of_length(wire.max_results, RESULTS_MAX)?,
-            })
+            Ok(Input { page: page.of_length(wire.max_results, RESULTS_MAX)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -189,10 +183,7 @@ pub mod list_origination_numbers {
                 route_type: listed.sms_type.as_str(),
                 number_capabilities: &["SMS"],
             };
-            Output {
-                phone_numbers: numbers.into_iter().map(show).collect(),
-                next_token,
-            }
+            Output { phone_numbers: numbers.into_iter().map(show).collect(), next_token }
         }
     }
 }

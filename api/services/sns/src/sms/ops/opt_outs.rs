@@ -24,9 +24,7 @@ pub mod check_if_phone_number_is_opted_out {
         type Wire = OnlyNumber;
 
         fn check(wire: OnlyNumber, _: &Caller) -> Result<Input, ApiError> {
-            Ok(Input {
-                number: wire.number()?,
-            })
+            Ok(Input { number: wire.number()? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -73,9 +71,7 @@ pub mod list_phone_numbers_opted_out {
         fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
             let (region, account) = (caller.region.as_str(), caller.account.as_str());
             let list = ["ListPhoneNumbersOptedOut", region, account];
-            Ok(Input {
-                page: Page::check(wire.next_token, &list, PhoneNumber::parse)?,
-            })
+            Ok(Input { page: Page::check(wire.next_token, &list, PhoneNumber::parse)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -97,10 +93,7 @@ pub mod list_phone_numbers_opted_out {
         /// [`Page::after`].
         pub fn new(page: &Page<PhoneNumber>, numbers: impl Iterator<Item = PhoneNumber>) -> Output {
             let (phone_numbers, next_token) = page.fill(numbers, PhoneNumber::clone);
-            Output {
-                phone_numbers,
-                next_token,
-            }
+            Output { phone_numbers, next_token }
         }
     }
 }

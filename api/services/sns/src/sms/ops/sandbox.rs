@@ -135,9 +135,7 @@ pub mod delete_sms_sandbox_phone_number {
         type Wire = Wire;
 
         fn check(wire: Wire, _: &Caller) -> Result<Input, ApiError> {
-            Ok(Input {
-                number: PhoneNumber::check(wire.phone_number)?,
-            })
+            Ok(Input { number: PhoneNumber::check(wire.phone_number)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -175,9 +173,7 @@ pub mod list_sms_sandbox_phone_numbers {
             let (region, account) = (caller.region.as_str(), caller.account.as_str());
             let list = ["ListSMSSandboxPhoneNumbers", region, account];
             let page = Page::check(wire.next_token, &list, PhoneNumber::parse)?;
-            Ok(Input {
-                page: page.of_length(wire.max_results, RESULTS_MAX)?,
-            })
+            Ok(Input { page: page.of_length(wire.max_results, RESULTS_MAX)? })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -213,10 +209,7 @@ pub mod list_sms_sandbox_phone_numbers {
                 phone_number: listed.number,
                 status: if listed.verified { "Verified" } else { "Pending" },
             };
-            Output {
-                phone_numbers: numbers.into_iter().map(show).collect(),
-                next_token,
-            }
+            Output { phone_numbers: numbers.into_iter().map(show).collect(), next_token }
         }
     }
 }

@@ -38,13 +38,7 @@ pub(super) fn element<T: Serialize + ?Sized>(
     name: &str,
     value: &T,
 ) -> Result<(), XmlError> {
-    value.serialize(Element {
-        out,
-        members,
-        name,
-        member: None,
-        is_time: false,
-    })
+    value.serialize(Element { out, members, name, member: None, is_time: false })
 }
 
 /// Escapes XML's reserved characters, and carriage returns, which parsers would turn into line
@@ -200,13 +194,7 @@ impl<'a> ser::Serializer for Element<'a> {
 
     fn serialize_seq(self, _: Option<usize>) -> Result<Items<'a>, XmlError> {
         match self.member {
-            Some(
-                member @ Member {
-                    item,
-                    kind: Kind::List,
-                    ..
-                },
-            ) => Ok(Items {
+            Some(member @ Member { item, kind: Kind::List, .. }) => Ok(Items {
                 wrapper: Wrapper::open(self.out, member, self.name),
                 out: self.out,
                 members: self.members,
@@ -218,13 +206,7 @@ impl<'a> ser::Serializer for Element<'a> {
 
     fn serialize_map(self, _: Option<usize>) -> Result<Pairs<'a>, XmlError> {
         match self.member {
-            Some(
-                member @ Member {
-                    item,
-                    kind: Kind::Map { key, value },
-                    ..
-                },
-            ) => Ok(Pairs {
+            Some(member @ Member { item, kind: Kind::Map { key, value }, .. }) => Ok(Pairs {
                 wrapper: Wrapper::open(self.out, member, self.name),
                 out: self.out,
                 members: self.members,
@@ -238,12 +220,7 @@ impl<'a> ser::Serializer for Element<'a> {
 
     fn serialize_struct(mut self, _: &'static str, _: usize) -> Result<Fields<'a>, XmlError> {
         self.open();
-        Ok(Fields {
-            begin: self.out.len(),
-            out: self.out,
-            members: self.members,
-            name: self.name,
-        })
+        Ok(Fields { begin: self.out.len(), out: self.out, members: self.members, name: self.name })
     }
 
     fn serialize_tuple(self, _: usize) -> Result<Self::SerializeTuple, XmlError> {

@@ -17,13 +17,9 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
                 .set_protocol(text(&input["Protocol"]))
                 .set_endpoint(text(&input["Endpoint"]))
                 .set_attributes(attributes(&input["Attributes"]));
-            send!(
-                how,
-                call,
-                |reply: aws_sdk_sns::operation::subscribe::SubscribeOutput| {
-                    json!({"SubscriptionArn": reply.subscription_arn})
-                }
-            )
+            send!(how, call, |reply: aws_sdk_sns::operation::subscribe::SubscribeOutput| {
+                json!({"SubscriptionArn": reply.subscription_arn})
+            })
         }
         "SetSubscriptionAttributes" => {
             let call = client

@@ -13,9 +13,5 @@ pub(super) async fn create(how: How<'_>, input: &Value) -> Outcome {
         .create_topic()
         .set_name(text(&input["Name"]))
         .set_attributes(attributes(&input["Attributes"]));
-    send!(
-        how,
-        call,
-        |reply: CreateTopicOutput| json!({"TopicArn": reply.topic_arn})
-    )
+    send!(how, call, |reply: CreateTopicOutput| json!({"TopicArn": reply.topic_arn}))
 }

@@ -12,10 +12,8 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
     let all = &input["Entries"];
     match operation {
         "SendMessageBatch" => {
-            let call = client
-                .send_message_batch()
-                .set_queue_url(url)
-                .set_entries(entries::sends(all));
+            let call =
+                client.send_message_batch().set_queue_url(url).set_entries(entries::sends(all));
             send!(
                 how,
                 call,
@@ -28,18 +26,13 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
             )
         }
         "DeleteMessageBatch" => {
-            let call = client
-                .delete_message_batch()
-                .set_queue_url(url)
-                .set_entries(entries::deletes(all));
+            let call =
+                client.delete_message_batch().set_queue_url(url).set_entries(entries::deletes(all));
             send!(
                 how,
                 call,
                 |reply: aws_sdk_sqs::operation::delete_message_batch::DeleteMessageBatchOutput| {
-                    results(
-                        reply.successful.iter().map(|one| json!({"Id": one.id})),
-                        reply.failed,
-                    )
+                    results(reply.successful.iter().map(|one| json!({"Id": one.id})), reply.failed)
                 }
             )
         }

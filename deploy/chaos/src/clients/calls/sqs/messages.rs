@@ -19,22 +19,14 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
                 .set_message_group_id(text(&input["MessageGroupId"]))
                 .set_message_deduplication_id(text(&input["MessageDeduplicationId"]))
                 .set_delay_seconds(number(&input["DelaySeconds"]));
-            send!(
-                how,
-                call,
-                |reply: aws_sdk_sqs::operation::send_message::SendMessageOutput| {
-                    json!({"MessageId": reply.message_id, "SequenceNumber": reply.sequence_number})
-                }
-            )
+            send!(how, call, |reply: aws_sdk_sqs::operation::send_message::SendMessageOutput| {
+                json!({"MessageId": reply.message_id, "SequenceNumber": reply.sequence_number})
+            })
         }
         "ReceiveMessage" => receive(how, input).await,
         "DeleteMessage" => {
             let call = client.delete_message().set_queue_url(url);
-            send!(
-                how,
-                call.set_receipt_handle(text(&input["ReceiptHandle"])),
-                nothing
-            )
+            send!(how, call.set_receipt_handle(text(&input["ReceiptHandle"])), nothing)
         }
         _ => {
             let call = client
@@ -48,9 +40,7 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
 }
 
 async fn receive(how: How<'_>, input: &Value) -> Outcome {
-    let names = list(&input["MessageSystemAttributeNames"])
-        .iter()
-        .filter_map(Value::as_str);
+    let names = list(&input["MessageSystemAttributeNames"]).iter().filter_map(Value::as_str);
     let call = how
         .client
         .receive_message()
@@ -60,14 +50,10 @@ async fn receive(how: How<'_>, input: &Value) -> Outcome {
         .set_visibility_timeout(number(&input["VisibilityTimeout"]))
         .set_receive_request_attempt_id(text(&input["ReceiveRequestAttemptId"]))
         .set_message_system_attribute_names(Some(names.map(Into::into).collect()));
-    send!(
-        how,
-        call,
-        |reply: aws_sdk_sqs::operation::receive_message::ReceiveMessageOutput| {
-            let messages = reply.messages.unwrap_or_default();
-            json!({"Messages": messages.into_iter().map(message).collect::<Vec<_>>()})
-        }
-    )
+    send!(how, call, |reply: aws_sdk_sqs::operation::receive_message::ReceiveMessageOutput| {
+        let messages = reply.messages.unwrap_or_default();
+        json!({"Messages": messages.into_iter().map(message).collect::<Vec<_>>()})
+    })
 }
 
 fn message(message: Message) -> Value {

@@ -46,9 +46,8 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
             )
         }
         _ => {
-            let call = client
-                .cancel_message_move_task()
-                .set_task_handle(text(&input["TaskHandle"]));
+            let call =
+                client.cancel_message_move_task().set_task_handle(text(&input["TaskHandle"]));
             send!(how, call, nothing)
         }
     }

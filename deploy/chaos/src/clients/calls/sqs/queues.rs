@@ -13,13 +13,9 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
         "CreateQueue" => {
             let call = client.create_queue().set_queue_name(text(&input["QueueName"]));
             let call = call.set_attributes(attributes(&input["Attributes"]));
-            send!(
-                how,
-                call,
-                |reply: aws_sdk_sqs::operation::create_queue::CreateQueueOutput| {
-                    json!({"QueueUrl": reply.queue_url})
-                }
-            )
+            send!(how, call, |reply: aws_sdk_sqs::operation::create_queue::CreateQueueOutput| {
+                json!({"QueueUrl": reply.queue_url})
+            })
         }
         "SetQueueAttributes" => {
             let call = client.set_queue_attributes().set_queue_url(url);
@@ -29,10 +25,8 @@ pub(super) async fn perform(how: How<'_>, operation: &str, input: &Value) -> Out
         "GetQueueAttributes" => {
             let names = list(&input["AttributeNames"]).iter().filter_map(Value::as_str);
             let names = names.map(Into::into).collect();
-            let call = client
-                .get_queue_attributes()
-                .set_queue_url(url)
-                .set_attribute_names(Some(names));
+            let call =
+                client.get_queue_attributes().set_queue_url(url).set_attribute_names(Some(names));
             send!(
                 how,
                 call,

@@ -24,10 +24,7 @@ pub(super) enum Verdict {
 }
 
 pub(super) fn judge(group: &pb::Group, status: &pb::ClusterStatus) -> Verdict {
-    let current = group
-        .replica_states
-        .iter()
-        .filter(|replica| !is_of_old_epoch(group, replica));
+    let current = group.replica_states.iter().filter(|replica| !is_of_old_epoch(group, replica));
     let answering: BTreeSet<u64> = current.map(|replica| replica.node).collect();
     // A leader with a lease proves a majority, regardless of which replicas answer here.
     let is_led = group.replica_states.iter().any(|replica| replica.leads);
@@ -44,11 +41,7 @@ pub(super) fn judge(group: &pb::Group, status: &pb::ClusterStatus) -> Verdict {
     if !quarantined.is_empty() && (is_majority(group, &with_quarantined) || !has_survivor) {
         return Verdict::Quarantined(quarantined.into_iter().collect());
     }
-    if has_survivor {
-        Verdict::Lost
-    } else {
-        Verdict::Gone
-    }
+    if has_survivor { Verdict::Lost } else { Verdict::Gone }
 }
 
 /// The nodes that may have a replica.
@@ -58,10 +51,7 @@ pub(super) fn members(group: &pb::Group) -> BTreeSet<u64> {
 
 /// The nodes whose replicas are out of service.
 pub(super) fn quarantined(group: &pb::Group, status: &pb::ClusterStatus) -> BTreeSet<u64> {
-    let of_group = status
-        .quarantined
-        .iter()
-        .filter(|replica| replica.group == group.id);
+    let of_group = status.quarantined.iter().filter(|replica| replica.group == group.id);
     let nodes: BTreeSet<u64> = of_group.map(|replica| replica.node).collect();
     nodes.intersection(&members(group)).copied().collect()
 }
@@ -75,11 +65,7 @@ fn is_majority(group: &pb::Group, there: &BTreeSet<u64>) -> bool {
         return sets.iter().all(|set| count(&set.nodes) > set.nodes.len() / 2);
     }
     // Older nodes do not report their voters.
-    let nodes = if group.moving.is_empty() {
-        &group.replicas
-    } else {
-        &group.moving
-    };
+    let nodes = if group.moving.is_empty() { &group.replicas } else { &group.moving };
     count(nodes) > group.replicas.len() / 2
 }
 
@@ -87,15 +73,9 @@ fn is_majority(group: &pb::Group, there: &BTreeSet<u64>) -> bool {
 fn not_open(group: &pb::Group, status: &pb::ClusterStatus) -> Vec<u64> {
     let members = members(group);
     let quarantined = quarantined(group, status);
-    let there = status
-        .nodes
-        .iter()
-        .filter(|node| node.alive && members.contains(&node.id));
+    let there = status.nodes.iter().filter(|node| node.alive && members.contains(&node.id));
     let is_not_open = |node: &&pb::Node| {
-        let open = group
-            .replica_states
-            .iter()
-            .find(|replica| replica.node == node.id);
+        let open = group.replica_states.iter().find(|replica| replica.node == node.id);
         match (open, &node.closed) {
             (Some(replica), _) => is_of_old_epoch(group, replica),
             (None, _) if quarantined.contains(&node.id) => false,
@@ -110,9 +90,7 @@ fn not_open(group: &pb::Group, status: &pb::ClusterStatus) -> Vec<u64> {
 /// Whether a replica is from an old epoch. Once its node learns of the new epoch, it discards the
 /// replica or starts that epoch from it.
 fn is_of_old_epoch(group: &pb::Group, replica: &pb::ReplicaState) -> bool {
-    replica
-        .last_term
-        .is_some_and(|term| epoch::of_term(term) < group.epoch)
+    replica.last_term.is_some_and(|term| epoch::of_term(term) < group.epoch)
 }
 
 /// Logs compare as in an election.

@@ -19,18 +19,13 @@ fn each_set_of_a_joint_configuration_needs_its_majority() {
 
 #[test]
 fn the_most_complete_log_knows_the_voters() {
-    let states = vec![
-        replica_of(1, 2, 9, &[&[1, 2, 3]]),
-        replica_of(2, 2, 10, &[&[2, 4, 5]]),
-    ];
+    let states = vec![replica_of(1, 2, 9, &[&[1, 2, 3]]), replica_of(2, 2, 10, &[&[2, 4, 5]])];
     let mut group = group(1, "0/r/q", &[2, 4, 5], states);
     group.moving = vec![1, 2, 3, 4, 5];
     assert_eq!(judge(&group, &cluster(&[1, 2])), Verdict::Lost);
     group.replica_states[0].voters = vec![pb::VoterSet { nodes: vec![2] }];
     assert_eq!(judge(&group, &cluster(&[1, 2])), Verdict::Lost);
-    group.replica_states[1].voters = vec![pb::VoterSet {
-        nodes: vec![1, 2, 4],
-    }];
+    group.replica_states[1].voters = vec![pb::VoterSet { nodes: vec![1, 2, 4] }];
     assert_eq!(judge(&group, &cluster(&[1, 2])), Verdict::HasMajority);
 }
 
@@ -61,11 +56,7 @@ fn a_replica_that_is_not_open_yet_is_not_lost() {
     assert_eq!(judge(&group, &status), Verdict::NotOpen(vec![2]));
     status.nodes[1].ready = true;
     status.nodes[1].closed = None;
-    assert_eq!(
-        judge(&group, &status),
-        Verdict::NotOpen(vec![2]),
-        "it did not say"
-    );
+    assert_eq!(judge(&group, &status), Verdict::NotOpen(vec![2]), "it did not say");
     status.nodes[1].alive = false;
     assert_eq!(judge(&group, &status), Verdict::Lost);
 }
@@ -86,17 +77,9 @@ fn a_quarantined_replica_is_not_lost() {
     let mut of_three = group(7, "0/r/q", &[1, 2, 3], vec![replica(1, 1, 9)]);
     assert_eq!(judge(&of_three, &status), Verdict::Quarantined(vec![2]));
     of_three.replica_states.clear();
-    assert_eq!(
-        judge(&of_three, &status),
-        Verdict::Quarantined(vec![2]),
-        "it is all there is"
-    );
+    assert_eq!(judge(&of_three, &status), Verdict::Quarantined(vec![2]), "it is all there is");
     let of_five = group(7, "0/r/q", &[1, 2, 3, 4, 5], vec![replica(1, 1, 9)]);
-    assert_eq!(
-        judge(&of_five, &status),
-        Verdict::Lost,
-        "two of five are no majority"
-    );
+    assert_eq!(judge(&of_five, &status), Verdict::Lost, "two of five are no majority");
 }
 
 #[test]

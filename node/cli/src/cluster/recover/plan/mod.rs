@@ -96,10 +96,7 @@ fn meant<'a>(what: &str, groups: &'a [pb::Group]) -> anyhow::Result<Vec<&'a pb::
         Err(_) => is_called(group.queue.as_deref().unwrap_or_default(), what),
     };
     let meant: Vec<&pb::Group> = placed.filter(is_meant).collect();
-    ensure!(
-        !meant.is_empty(),
-        "there is no group, queue, topic, stream or table named {what}"
-    );
+    ensure!(!meant.is_empty(), "there is no group, queue, topic, stream or table named {what}");
     let names: BTreeSet<_> = meant.iter().map(|group| &group.queue).collect();
     ensure!(
         names.len() == 1,
@@ -118,10 +115,7 @@ fn request(
     flags: &Flags,
     status: &pb::ClusterStatus,
 ) -> anyhow::Result<pb::UnsafeRecoverRequest> {
-    let terms = group
-        .replica_states
-        .iter()
-        .filter_map(|replica| replica.last_term);
+    let terms = group.replica_states.iter().filter_map(|replica| replica.last_term);
     // The catalog may have forgotten an epoch that replicas are in.
     let latest = terms.map(epoch::of_term).fold(group.epoch, u64::max);
     let empty = judge(group, status) == Verdict::Gone;
@@ -161,11 +155,7 @@ fn survivor(group: &pb::Group, wished: Option<u64>) -> anyhow::Result<&pb::Repli
             .with_context(|| format!("no replica of group {} is reachable", group.id)),
         Some(wished) => replicas.find(|replica| replica.node == wished).with_context(|| {
             let answering = group.replica_states.iter().any(|replica| replica.node == wished);
-            let reason = if answering {
-                "is not a member"
-            } else {
-                "has no reachable replica"
-            };
+            let reason = if answering { "is not a member" } else { "has no reachable replica" };
             format!("node {wished} {reason} of group {}", group.id)
         }),
     }

@@ -61,25 +61,14 @@ fn all_kinds_of_groups_are_recovered_but_the_catalog() {
 fn what_is_gone_begins_empty_if_the_operator_says_so() {
     let status = with(&[2, 3], vec![group(4, "0/r/unused", &[1, 3, 2], vec![])]);
     let said = planned("unused", None, &status).unwrap_err();
-    assert!(
-        said.contains("nothing to recover from; restart it empty with --empty"),
-        "{said}"
-    );
-    let flags = Flags {
-        empty: true,
-        ..flags("unused", None)
-    };
+    assert!(said.contains("nothing to recover from; restart it empty with --empty"), "{said}");
+    let flags = Flags { empty: true, ..flags("unused", None) };
     let plan = plan(&flags, &status).unwrap();
-    let [request] = plan.requests[..] else {
-        panic!("{plan:?}")
-    };
+    let [request] = plan.requests[..] else { panic!("{plan:?}") };
     assert_eq!((request.survivor, request.empty), (3, true));
     assert!(confirm(&flags, &request, &status).is_ok());
     // A replica has come back since.
-    let status = with(
-        &[2, 3],
-        vec![group(4, "0/r/unused", &[1, 3, 2], vec![replica(3, 1, 9)])],
-    );
+    let status = with(&[2, 3], vec![group(4, "0/r/unused", &[1, 3, 2], vec![replica(3, 1, 9)])]);
     let changed = confirm(&flags, &request, &status);
     assert!(changed.unwrap_err().to_string().contains("another replica"));
 }
@@ -101,36 +90,21 @@ fn what_may_come_back_and_what_is_gone_is_left_out_and_named() {
     assert_eq!(plan.requests.iter().map(|r| r.group).collect::<Vec<_>>(), [1]);
     let said = plan.left_out.join("\n");
     for (what, reason) in [
-        (
-            "closed",
-            "node 2 is reachable, but its replica of group 2 is not open yet; wait until",
-        ),
+        ("closed", "node 2 is reachable, but its replica of group 2 is not open yet; wait until"),
         ("quarantined", "`millrace cluster retry 3`"),
-        (
-            "gone",
-            "nothing to recover from; restart it empty with --empty, or delete the queue",
-        ),
+        ("gone", "nothing to recover from; restart it empty with --empty, or delete the queue"),
     ] {
         assert!(said.contains(reason), "{said}");
         let rejected = planned(what, None, &status).unwrap_err();
         assert!(rejected.contains(reason), "{rejected}");
     }
     status.groups.remove(0);
-    assert!(
-        planned("all", None, &status)
-            .unwrap_err()
-            .contains("not open yet")
-    );
+    assert!(planned("all", None, &status).unwrap_err().contains("not open yet"));
 }
 
 #[test]
 fn the_most_complete_log_goes_on_unless_another_is_wished() {
-    let states = vec![
-        replica(1, 3, 50),
-        replica(2, 4, 40),
-        replica(3, 4, 41),
-        replica(9, 5, 60),
-    ];
+    let states = vec![replica(1, 3, 50), replica(2, 4, 40), replica(3, 4, 41), replica(9, 5, 60)];
     let group = group(7, "0/r/q", &[1, 2, 3, 4, 5, 6, 7], states);
     assert_eq!(survivor(&group, None).unwrap().node, 3);
     assert_eq!(survivor(&group, Some(1)).unwrap().node, 1);
@@ -150,14 +124,9 @@ fn all_skips_groups_of_which_the_wished_node_has_nothing() {
     let plan = planned("all", Some(2), &status).unwrap();
     assert_eq!(plan.requests.iter().map(|r| r.group).collect::<Vec<_>>(), [2]);
     let said = &plan.left_out[0];
+    assert!(said.contains("node 2 has no reachable replica of group 1"), "{said}");
     assert!(
-        said.contains("node 2 has no reachable replica of group 1"),
-        "{said}"
-    );
-    assert!(
-        planned("a", Some(2), &status)
-            .unwrap_err()
-            .contains("node 2 has no reachable replica")
+        planned("a", Some(2), &status).unwrap_err().contains("node 2 has no reachable replica")
     );
 }
 
@@ -182,10 +151,7 @@ fn what_changed_since_the_operator_looked_is_not_done() {
         let status = with(&[1, 2], vec![group]);
         confirm(&flags("all", None), &plan.requests[0], &status).map_err(|e| e.to_string())
     };
-    assert_eq!(
-        later(|group| group.replica_states[0].last_index = Some(10)),
-        Ok(())
-    );
+    assert_eq!(later(|group| group.replica_states[0].last_index = Some(10)), Ok(()));
     let back = later(|group| group.replica_states.extend([replica(2, 1, 9), replica(3, 1, 9)]));
     assert!(back.unwrap_err().contains("majority again"));
     let moved = later(|group| group.version += 1);
@@ -194,11 +160,7 @@ fn what_changed_since_the_operator_looked_is_not_done() {
         group.epoch += 1;
         group.replica_states[0].last_term = Some(1 << 32);
     });
-    assert!(
-        recovered
-            .unwrap_err()
-            .contains("moved or recovered in the meantime")
-    );
+    assert!(recovered.unwrap_err().contains("moved or recovered in the meantime"));
     let other = later(|group| group.replica_states.push(replica(2, 1, 10)));
     assert!(other.unwrap_err().contains("on node 2"));
     let gone = confirm(&flags("all", None), &plan.requests[0], &with(&[1], vec![]));

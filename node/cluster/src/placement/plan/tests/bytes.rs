@@ -16,10 +16,7 @@ const GIB: u64 = 1 << 30;
 const TOLD: Duration = Duration::from_secs(5);
 
 fn sized(id: u64, replicas: &[u64], bytes: u64) -> Placed {
-    Placed {
-        bytes: Some(bytes),
-        ..group(id, replicas)
-    }
+    Placed { bytes: Some(bytes), ..group(id, replicas) }
 }
 
 fn places(groups: &[Placed]) -> Vec<BTreeSet<u64>> {
@@ -38,12 +35,7 @@ struct Life {
 
 impl Life {
     fn new(nodes: Vec<Node>, groups: Vec<Placed>) -> Life {
-        Life {
-            nodes,
-            groups,
-            sizes: Sizes::default(),
-            now: Instant::now(),
-        }
+        Life { nodes, groups, sizes: Sizes::default(), now: Instant::now() }
     }
 
     /// Tells sizes once, and gives how many replicas then move until all is at rest.
@@ -84,10 +76,7 @@ fn as_long_as_a_size_is_unknown_nodes_are_not_evened_out() {
     assert_eq!(places(&groups), before);
     // What must go goes.
     settle(&nodes("1 2 3! 4"), &mut groups, 3);
-    assert!(
-        groups.iter().all(|group| !group.replicas.contains(&3)),
-        "{groups:?}"
-    );
+    assert!(groups.iter().all(|group| !group.replicas.contains(&3)), "{groups:?}");
 }
 
 #[test]
@@ -101,13 +90,11 @@ fn a_replica_does_not_move_if_that_gains_next_to_nothing() {
     assert_eq!(settle(&nodes("1 2"), &mut groups, 1), 0);
     // A twentieth of what they have is even enough, however many small groups could make up for it.
     let small = (4..20).map(|id| sized(id, &[1 + id % 2], 0));
-    let mut groups: Vec<Placed> = [
-        sized(1, &[1], 41 * BYTES_WEIGHT),
-        sized(2, &[2], 39 * BYTES_WEIGHT),
-    ]
-    .into_iter()
-    .chain(small)
-    .collect();
+    let mut groups: Vec<Placed> =
+        [sized(1, &[1], 41 * BYTES_WEIGHT), sized(2, &[2], 39 * BYTES_WEIGHT)]
+            .into_iter()
+            .chain(small)
+            .collect();
     assert_eq!(settle(&nodes("1 2"), &mut groups, 1), 0);
 }
 
@@ -128,10 +115,7 @@ fn any_uneven_cluster_comes_to_rest_with_few_moves() {
         let changes = settle(&all, &mut groups, 3);
         // Each replica moves once or so; leaders may change besides.
         let count = groups.len();
-        assert!(
-            changes <= 4 * count,
-            "round {round}: {changes} changes of {count} groups"
-        );
+        assert!(changes <= 4 * count, "round {round}: {changes} changes of {count} groups");
         let state = State::of(&all, &groups);
         let on = || state.weights.values().copied();
         let gap = on().fold(0.0, f64::max) - on().fold(f64::INFINITY, f64::min);
@@ -183,10 +167,7 @@ fn a_queue_that_fills_and_drains_does_not_take_replicas_to_and_fro() {
         if minutes < 10 {
             assert!(moves <= 12, "every {minutes} min: {moves} moves in all");
         } else {
-            assert!(
-                (1..=24).contains(&(moves / cycles)),
-                "every {minutes} min: {moves} moves"
-            );
+            assert!((1..=24).contains(&(moves / cycles)), "every {minutes} min: {moves} moves");
         }
     }
 }

@@ -50,18 +50,13 @@ fn settle(nodes: &[Node], groups: &mut [Placed], wanted: usize) -> usize {
             *group = changed;
             changes += 1;
         }
-        assert!(
-            changes < 20 * groups.len() + 20,
-            "it does not come to rest: {groups:?}"
-        );
+        assert!(changes < 20 * groups.len() + 20, "it does not come to rest: {groups:?}");
     }
 }
 
 /// The next of a series of numbers below a bound that look random.
 fn below(bits: &mut u64, bound: u64) -> u64 {
-    *bits = bits
-        .wrapping_mul(6_364_136_223_846_793_005)
-        .wrapping_add(1_442_695_040_888_963_407);
+    *bits = bits.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
     (*bits >> 33) % bound
 }
 
@@ -79,9 +74,8 @@ fn shares(groups: &[Placed]) -> BTreeMap<u64, (usize, usize)> {
 
 #[test]
 fn a_new_node_gets_its_share_of_replicas_and_leaders() {
-    let mut groups: Vec<Placed> = (1..=20)
-        .map(|id| group(id, &[1 + id % 3, 1 + (id + 1) % 3, 1 + (id + 2) % 3]))
-        .collect();
+    let mut groups: Vec<Placed> =
+        (1..=20).map(|id| group(id, &[1 + id % 3, 1 + (id + 1) % 3, 1 + (id + 2) % 3])).collect();
     assert!(plan(&nodes("1 2 3"), &groups, 3, FOUR).is_empty(), "it is even");
     let changes = settle(&nodes("1 2 3 4"), &mut groups, 3);
     for (node, (replicas, leads)) in shares(&groups) {
@@ -96,10 +90,7 @@ fn a_new_node_gets_as_many_small_groups_at_a_time_as_the_bytes_allow() {
     groups.extend(
         (1..=10_000).map(|id| group(id, &[1 + id % 3, 1 + (id + 1) % 3, 1 + (id + 2) % 3])),
     );
-    let bounds = Bounds {
-        few: 4,
-        bytes: 100 << 20,
-    };
+    let bounds = Bounds { few: 4, bytes: 100 << 20 };
     assert_eq!(plan(&nodes, &groups, 3, bounds).len(), 100);
     let all = plan(&nodes, &groups, 3, Bounds::count(usize::MAX));
     assert_eq!(shares(&all)[&4].0, 7_500);
@@ -110,9 +101,8 @@ fn a_new_node_gets_as_many_small_groups_at_a_time_as_the_bytes_allow() {
 
 #[test]
 fn replicas_leave_a_node_that_is_not_open() {
-    let mut groups: Vec<Placed> = (1..=8)
-        .map(|id| group(id, &[1 + id % 4, 1 + (id + 1) % 4, 1 + (id + 2) % 4]))
-        .collect();
+    let mut groups: Vec<Placed> =
+        (1..=8).map(|id| group(id, &[1 + id % 4, 1 + (id + 1) % 4, 1 + (id + 2) % 4])).collect();
     settle(&nodes("1 2 3! 4"), &mut groups, 3);
     let shares = shares(&groups);
     assert_eq!(shares.get(&3), None);
@@ -125,9 +115,7 @@ fn one_that_has_nowhere_to_go_stays_but_does_not_lead() {
     let mut groups = vec![group(1, &[1, 2, 3]), group(2, &[2, 3, 1])];
     settle(&nodes, &mut groups, 3);
     assert!(
-        groups
-            .iter()
-            .all(|group| group.replicas.len() == 3 && group.replicas[0] != 1),
+        groups.iter().all(|group| group.replicas.len() == 3 && group.replicas[0] != 1),
         "{groups:?}"
     );
     assert!(is_stuck(&nodes, &groups, 1));
@@ -164,20 +152,14 @@ fn zones_come_before_even_shares() {
     let nodes = nodes("1a 2a 3b 4c 5c");
     settle(&nodes, &mut groups, 3);
     for group in &groups {
-        let mut zones: Vec<&str> = group
-            .replicas
-            .iter()
-            .map(|id| nodes[*id as usize - 1].zone.as_str())
-            .collect();
+        let mut zones: Vec<&str> =
+            group.replicas.iter().map(|id| nodes[*id as usize - 1].zone.as_str()).collect();
         zones.sort_unstable();
         assert_eq!(zones, ["a", "b", "c"], "{group:?}");
     }
     // Within the zones they are even.
     let shares = shares(&groups);
-    assert_eq!(
-        (shares[&1].0, shares[&2].0, shares[&4].0, shares[&5].0),
-        (3, 3, 3, 3)
-    );
+    assert_eq!((shares[&1].0, shares[&2].0, shares[&4].0, shares[&5].0), (3, 3, 3, 3));
 }
 
 #[test]
@@ -187,10 +169,7 @@ fn nothing_goes_to_a_node_that_is_away() {
     let mut groups: Vec<Placed> = (1..=8).map(|id| group(id, &[1, 2, 3])).collect();
     groups.push(group(9, &[1, 2]));
     settle(&nodes, &mut groups, 3);
-    assert!(
-        groups.iter().all(|group| !group.replicas.contains(&4)),
-        "{groups:?}"
-    );
+    assert!(groups.iter().all(|group| !group.replicas.contains(&4)), "{groups:?}");
 }
 
 #[test]

@@ -4,23 +4,14 @@
 use super::*;
 
 const MIB: u64 = 1 << 20;
-const BOUNDS: Bounds = Bounds {
-    few: 4,
-    bytes: 256 * MIB,
-};
+const BOUNDS: Bounds = Bounds { few: 4, bytes: 256 * MIB };
 
 fn sized(id: u64, bytes: u64) -> Placed {
-    Placed {
-        bytes: Some(bytes),
-        ..group(id, &[1, 2, 3])
-    }
+    Placed { bytes: Some(bytes), ..group(id, &[1, 2, 3]) }
 }
 
 fn on_its_way(id: u64, replicas: &[u64]) -> Placed {
-    Placed {
-        is_settled: false,
-        ..group(id, replicas)
-    }
+    Placed { is_settled: false, ..group(id, replicas) }
 }
 
 fn planned(nodes: &[Node], groups: &[Placed]) -> Vec<u64> {
@@ -49,20 +40,14 @@ fn many_small_groups_go_at_a_time_and_few_large_ones() {
 
 #[test]
 fn groups_of_unknown_size_are_taken_for_large_ones() {
-    let unknown = (1..=20).map(|id| Placed {
-        bytes: None,
-        ..group(id, &[1, 2, 3])
-    });
+    let unknown = (1..=20).map(|id| Placed { bytes: None, ..group(id, &[1, 2, 3]) });
     let unknown: Vec<Placed> = unknown.collect();
     assert_eq!(planned(&nodes("1 2 3! 4"), &unknown).len(), 4);
 }
 
 #[test]
 fn what_is_on_its_way_takes_its_room() {
-    let moving = (1..=3).map(|id| Placed {
-        bytes: Some(80 * MIB),
-        ..on_its_way(id, &[1, 2, 4])
-    });
+    let moving = (1..=3).map(|id| Placed { bytes: Some(80 * MIB), ..on_its_way(id, &[1, 2, 4]) });
     let groups: Vec<Placed> = moving.chain((4..=99).map(|id| sized(id, MIB))).collect();
     assert_eq!(planned(&nodes("1 2 3! 4"), &groups), (4..=19).collect::<Vec<_>>());
 }
@@ -92,10 +77,7 @@ fn moves_that_make_no_progress_do_not_keep_others_from_beginning() {
 #[test]
 fn groups_without_a_majority_do_not_stop_the_repair_of_others() {
     let nodes = nodes("1 2 3! 4! 5 6");
-    let unled = (1..=20).map(|id| Placed {
-        is_led: false,
-        ..group(id, &[1, 3, 4])
-    });
+    let unled = (1..=20).map(|id| Placed { is_led: false, ..group(id, &[1, 3, 4]) });
     let mut groups: Vec<Placed> = unled.chain((21..=60).map(|id| group(id, &[1, 2, 3]))).collect();
     let mut rounds = 0;
     while groups[20..].iter().any(|group| group.replicas.contains(&3)) {
@@ -103,10 +85,7 @@ fn groups_without_a_majority_do_not_stop_the_repair_of_others() {
         assert!(rounds <= 20, "the others are not repaired: {groups:?}");
         for planned in plan(&nodes, &groups, 3, FOUR) {
             let id = planned.id;
-            groups[id as usize - 1] = Placed {
-                is_settled: id > 20,
-                ..planned
-            };
+            groups[id as usize - 1] = Placed { is_settled: id > 20, ..planned };
         }
         // What has no leader is found to be stuck later; the others have arrived by then.
         for group in groups.iter_mut().filter(|group| !group.is_settled) {
@@ -118,10 +97,7 @@ fn groups_without_a_majority_do_not_stop_the_repair_of_others() {
 
 #[test]
 fn groups_without_a_leader_come_last() {
-    let unled = (1..=300).map(|id| Placed {
-        is_led: false,
-        ..group(id, &[1, 2, 3])
-    });
+    let unled = (1..=300).map(|id| Placed { is_led: false, ..group(id, &[1, 2, 3]) });
     let groups: Vec<Placed> = unled.chain((301..=310).map(|id| sized(id, 0))).collect();
     let chosen = planned(&nodes("1 2 3! 4"), &groups);
     assert_eq!(chosen.len(), 256);

@@ -5,19 +5,13 @@ use super::*;
 const GIB: u64 = 1 << 30;
 
 fn large(id: u64) -> Placed {
-    Placed {
-        bytes: Some(GIB),
-        ..group(id, &[1, 2, 3])
-    }
+    Placed { bytes: Some(GIB), ..group(id, &[1, 2, 3]) }
 }
 
 #[test]
 fn replacements_go_where_they_fit() {
     let mut nodes = nodes("1 2 3! 4 5");
-    nodes[3].free = FreeSpace {
-        bytes: GIB * 3 / 2,
-        video_bytes: 0,
-    };
+    nodes[3].free = FreeSpace { bytes: GIB * 3 / 2, video_bytes: 0 };
     let mut groups = [1, 2, 3, 4].map(large);
     groups[0].is_video = true;
     let planned = plan(&nodes, &groups, 3, FOUR);

@@ -48,11 +48,7 @@ impl Unwritten {
         let since = Instant::now();
         times.push_back(since);
         drop(times);
-        Bytes::from_owner(Piece {
-            bytes,
-            since,
-            unwritten: self.clone(),
-        })
+        Bytes::from_owner(Piece { bytes, since, unwritten: self.clone() })
     }
 }
 
@@ -89,12 +85,7 @@ pub(super) struct Outgoing<B> {
 
 impl<B> Outgoing<B> {
     pub(super) fn new(body: B, counted: Counted, unwritten: Arc<Unwritten>) -> Outgoing<B> {
-        Outgoing {
-            body,
-            rest: Bytes::new(),
-            unwritten,
-            _counted: counted,
-        }
+        Outgoing { body, rest: Bytes::new(), unwritten, _counted: counted }
     }
 }
 

@@ -54,10 +54,7 @@ async fn serving<T>(body: Body, client: impl AsyncFnOnce(DuplexStream) -> T) -> 
         move |_| std::future::ready(Response::new(body.lock().take().unwrap_or_default()))
     };
     let end = CancellationToken::new();
-    let stop = Stop {
-        drain: end.clone(),
-        end,
-    };
+    let stop = Stop { drain: end.clone(), end };
     tokio::select! {
         biased;
         () = serve(&port, stop, service) => unreachable!("nobody stops it"),
@@ -67,9 +64,7 @@ async fn serving<T>(body: Body, client: impl AsyncFnOnce(DuplexStream) -> T) -> 
 
 /// Sends a request and returns the reply's unread body. An HTTP/2 client goes on answering pings.
 async fn unread(near: DuplexStream, is_http2: bool) -> Incoming {
-    let request = Request::get("http://localhost/")
-        .body(Empty::<Bytes>::new())
-        .unwrap();
+    let request = Request::get("http://localhost/").body(Empty::<Bytes>::new()).unwrap();
     let response = if is_http2 {
         let handshake = http2::handshake(TokioExecutor::new(), TokioIo::new(near));
         let (mut sender, connection) = handshake.await.unwrap();
@@ -90,12 +85,7 @@ fn large_bodies(bytes: &Bytes) -> [(Body, bool); 4] {
         Body::Events(Box::pin(events))
     };
     let whole = || Body::Whole(bytes.clone());
-    [
-        (whole(), false),
-        (whole(), true),
-        (events(), false),
-        (events(), true),
-    ]
+    [(whole(), false), (whole(), true), (events(), false), (events(), true)]
 }
 
 #[tokio::test(start_paused = true)]
@@ -157,10 +147,7 @@ async fn a_silent_connection_ends_with_the_node_or_when_its_time_is_up() {
     let tls = Arc::new(tls.unwrap());
     for (drains, ends) in [(true, false), (false, true), (false, false)] {
         let (_near, port) = connected(Some(tls.clone()));
-        let stop = Stop {
-            drain: CancellationToken::new(),
-            end: CancellationToken::new(),
-        };
+        let stop = Stop { drain: CancellationToken::new(), end: CancellationToken::new() };
         if drains {
             stop.drain.cancel();
         }

@@ -2,11 +2,8 @@ use futures::FutureExt;
 
 use super::*;
 
-const LIMITS: Limits = Limits {
-    calls_max: CALLS_MAX,
-    per_second_max: None,
-    pause_max: Duration::from_secs(4),
-};
+const LIMITS: Limits =
+    Limits { calls_max: CALLS_MAX, per_second_max: None, pause_max: Duration::from_secs(4) };
 const NONE: [&str; 0] = [];
 
 fn seconds(count: u64) -> Duration {
@@ -32,10 +29,7 @@ fn busy(lanes: &Lanes) -> Vec<String> {
 #[tokio::test(start_paused = true)]
 async fn a_throttled_target_gets_its_calls_one_after_the_other() {
     let (lanes, begin) = (Lanes::default(), Instant::now());
-    let limits = Limits {
-        per_second_max: Some(2),
-        ..LIMITS
-    };
+    let limits = Limits { per_second_max: Some(2), ..LIMITS };
     let place = lanes.enter("a");
     for expected_ms in [0, 500, 1_000] {
         place.call(limits, begin + seconds(1)).await.unwrap().answered();
@@ -52,10 +46,7 @@ async fn a_throttled_target_gets_its_calls_one_after_the_other() {
 #[tokio::test(start_paused = true)]
 async fn a_target_gets_no_more_calls_at_a_time_than_its_limit() {
     let (lanes, deadline) = (Lanes::default(), Instant::now() + seconds(12));
-    let limits = Limits {
-        calls_max: 1,
-        ..LIMITS
-    };
+    let limits = Limits { calls_max: 1, ..LIMITS };
     let places = [lanes.enter("a"), lanes.enter("a"), lanes.enter("a")];
     let first = places[0].call(limits, deadline).await.unwrap();
     assert_eq!(busy(&lanes), ["a"]);
@@ -63,10 +54,7 @@ async fn a_target_gets_no_more_calls_at_a_time_than_its_limit() {
     assert!((&mut second).now_or_never().is_none());
     first.answered();
     let _second = second.await.unwrap();
-    assert!(matches!(
-        places[2].call(limits, deadline).await,
-        Err(Denied::Busy(_))
-    ));
+    assert!(matches!(places[2].call(limits, deadline).await, Err(Denied::Busy(_))));
 }
 
 #[tokio::test(start_paused = true)]
@@ -93,10 +81,7 @@ async fn a_target_that_is_down_is_probed_with_growing_pauses_until_it_answers() 
         assert!(matches!(call(&lanes.enter("a")).await, Err(Denied::Down(_))));
         tokio::time::sleep(Duration::from_millis(10)).await;
         assert_eq!(busy(&lanes), NONE);
-        call(&lanes.enter("a"))
-            .await
-            .unwrap()
-            .failed("no", Duration::ZERO);
+        call(&lanes.enter("a")).await.unwrap().failed("no", Duration::ZERO);
     }
     let (probe, next) = (lanes.enter("a"), lanes.enter("a"));
     let outage = probe.outage().unwrap();

@@ -61,13 +61,7 @@ fn no_majority(facts: &Facts) -> Option<Verdict> {
     let summary = format!("A partition has no majority without its replicas on {lost}.");
     let advice = "Start or reconnect those nodes. The status also shows quarantined replicas.";
     let command = "status".to_owned();
-    Some(trouble(
-        "NoMajority",
-        Severity::Critical,
-        summary,
-        advice,
-        command,
-    ))
+    Some(trouble("NoMajority", Severity::Critical, summary, advice, command))
 }
 
 fn node_full(facts: &Facts) -> Option<Verdict> {
@@ -78,13 +72,7 @@ fn node_full(facts: &Facts) -> Option<Verdict> {
     };
     let summary = format!("Disk or memory is short on {full}, {effect}.");
     let advice = "Consume or purge the largest queues, or add disk, memory or nodes.";
-    Some(trouble(
-        "NodeFull",
-        severity,
-        summary,
-        advice,
-        "status".to_owned(),
-    ))
+    Some(trouble("NodeFull", severity, summary, advice, "status".to_owned()))
 }
 
 fn in_flight_limit(facts: &Facts) -> Option<Verdict> {
@@ -137,14 +125,8 @@ fn dead_letters(facts: &Facts) -> Option<Verdict> {
 }
 
 fn no_consumer(facts: &Facts) -> Option<Verdict> {
-    let counts = facts
-        .counts
-        .filter(|counts| counts.visible > 0 && facts.waiting_receives == 0)?;
-    let pause_ms = if counts.in_flight == 0 {
-        PAUSE_MS
-    } else {
-        BUSY_PAUSE_MS
-    };
+    let counts = facts.counts.filter(|counts| counts.visible > 0 && facts.waiting_receives == 0)?;
+    let pause_ms = if counts.in_flight == 0 { PAUSE_MS } else { BUSY_PAUSE_MS };
     // A node that restarted has forgotten its consumers.
     let quiet_ms = facts.received_ago_ms.unwrap_or(u64::MAX).min(facts.watched_ms);
     // A node that did not answer may have consumers. Then no message would wait for long.
@@ -174,24 +156,12 @@ fn receives_without_deletes(facts: &Facts) -> Option<Verdict> {
         let has_in_flight = facts.counts.is_some_and(|counts| counts.in_flight > 0);
         let state = if has_in_flight { " --state in-flight" } else { "" };
         let command = format!("queue peek {}{state}", facts.name);
-        trouble(
-            "ReceivesWithoutDeletes",
-            Severity::Warning,
-            summary,
-            advice,
-            command,
-        )
+        trouble("ReceivesWithoutDeletes", Severity::Warning, summary, advice, command)
     })
 }
 
 fn without_trouble(facts: &Facts) -> Verdict {
-    let Some(Counts {
-        visible,
-        in_flight,
-        delayed,
-        ..
-    }) = facts.counts
-    else {
+    let Some(Counts { visible, in_flight, delayed, .. }) = facts.counts else {
         let summary = "No replica of a partition answered in time.".to_owned();
         let advice = "Try again. The nodes may be starting or overloaded.";
         return trouble("Unknown", Severity::Warning, summary, advice, "status".to_owned());
@@ -210,10 +180,7 @@ fn without_trouble(facts: &Facts) -> Verdict {
             let advice = "An election takes about a second. If this lasts, look for slow nodes.";
             return trouble("Unknown", Severity::Warning, summary, advice, "status".to_owned());
         }
-        _ => (
-            "Healthy",
-            format!("Nothing looks stuck: {visible} visible, {in_flight} in flight."),
-        ),
+        _ => ("Healthy", format!("Nothing looks stuck: {visible} visible, {in_flight} in flight.")),
     };
     let dead = facts.dead_letter_queue.as_ref().filter(|_| code == "Empty");
     Verdict {
@@ -252,9 +219,7 @@ fn nodes(ids: &BTreeSet<NodeId>) -> Option<String> {
 
 fn span(ms: u64) -> String {
     let mut units = [(HOUR_MS, "hour"), (MINUTE_MS, "minute")].into_iter();
-    let (unit, name) = units
-        .find(|(unit, _)| ms >= 2 * unit)
-        .unwrap_or((SECOND_MS, "second"));
+    let (unit, name) = units.find(|(unit, _)| ms >= 2 * unit).unwrap_or((SECOND_MS, "second"));
     counted(((ms + unit / 2) / unit).max(1), name)
 }
 

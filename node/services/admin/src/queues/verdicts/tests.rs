@@ -19,12 +19,7 @@ fn codes(change: impl FnOnce(&mut Facts)) -> Vec<String> {
 }
 
 fn backlog(in_flight: u64, age_ms: u64) -> Option<Counts> {
-    Some(Counts {
-        visible: 9,
-        in_flight,
-        delayed: 0,
-        oldest_ms: Some(NOW_MS - age_ms),
-    })
+    Some(Counts { visible: 9, in_flight, delayed: 0, oldest_ms: Some(NOW_MS - age_ms) })
 }
 
 #[test]
@@ -40,12 +35,7 @@ fn a_lock_holds_its_group_only_if_it_is_old_long_or_repeated() {
         (HOUR_MS, 0, 3, None, "Healthy"),
     ] {
         let (received_ms, until_ms) = (NOW_MS - age_ms, NOW_MS + left_ms);
-        let lock = Lock {
-            receive_count,
-            received_ms,
-            until_ms,
-            ..Lock::default()
-        };
+        let lock = Lock { receive_count, received_ms, until_ms, ..Lock::default() };
         let found = codes(|f| (f.locks, f.deleted_ago_ms) = (vec![lock], deleted_ago_ms));
         assert_eq!(found, [code], "{age_ms} ms old, {left_ms} ms left");
     }

@@ -40,11 +40,7 @@ impl Application {
     }
 
     pub(crate) fn stop(&mut self, now_ms: u64) -> Result<()> {
-        let verb = if self.lifecycle.status == Ready {
-            "stopped"
-        } else {
-            "stopped without Force"
-        };
+        let verb = if self.lifecycle.status == Ready { "stopped" } else { "stopped without Force" };
         self.lifecycle.require(&[Running], verb)?;
         self.lifecycle.begin("StopApplication", None, now_ms);
         self.lifecycle.status = Stopping;
@@ -70,24 +66,15 @@ impl Application {
     pub(crate) fn revert(&mut self, expected_version: u64, now_ms: u64) -> Result<()> {
         let (version, life) = (self.current().id, &self.lifecycle);
         if version != expected_version {
-            return Err(concurrent(format!(
-                "The application's current version is {version}."
-            )));
+            return Err(concurrent(format!("The application's current version is {version}.")));
         }
         life.require(&[Running, Updating], "rolled back")?;
         let lacks = |what| {
-            ApiError::new(
-                &specs::INVALID_REQUEST,
-                format!("There is no {what} to roll back to."),
-            )
+            ApiError::new(&specs::INVALID_REQUEST, format!("There is no {what} to roll back to."))
         };
         let to = life.proven[usize::from(life.status == Running)];
         let to = to.ok_or_else(|| lacks("previous running version"))?;
-        if life
-            .run
-            .as_ref()
-            .is_some_and(|run| matches!(run.goal, Goal::Stop(_)))
-        {
+        if life.run.as_ref().is_some_and(|run| matches!(run.goal, Goal::Stop(_))) {
             // The update's own snapshot is under way, and will be the latest.
             self.begin_rollback("RollbackApplication", to, now_ms);
             self.lifecycle.next = Some(NextRun::Continue);
@@ -100,10 +87,7 @@ impl Application {
     }
 
     pub(crate) fn delete(&mut self, created_ms: u64, now_ms: u64) -> Result<()> {
-        ensure(
-            created_ms == self.created_ms,
-            "The CreateTimestamp does not match.",
-        )?;
+        ensure(created_ms == self.created_ms, "The CreateTimestamp does not match.")?;
         let life = &mut self.lifecycle;
         if life.status != Deleting {
             life.begin("DeleteApplication", None, now_ms);
@@ -141,10 +125,9 @@ impl Lifecycle {
     fn require(&self, allowed: &[Status], verb: &str) -> Result<()> {
         match allowed.contains(&self.status) {
             true => Ok(()),
-            false => Err(in_use(format!(
-                "Application cannot be {verb} in '{}' state.",
-                self.status()
-            ))),
+            false => {
+                Err(in_use(format!("Application cannot be {verb} in '{}' state.", self.status())))
+            }
         }
     }
 
@@ -165,14 +148,8 @@ impl Lifecycle {
             (RestoreFromLatestSnapshot, None) => (Restore::Latest, NextRun::Continue),
             (SkipRestoreFromSnapshot, None) => (Restore::Skip, NextRun::From(None)),
             (RestoreFromCustomSnapshot, Some(name)) => {
-                let path = self
-                    .snapshot(name)
-                    .ok()
-                    .and_then(|snapshot| snapshot.path.clone());
-                ensure(
-                    path.is_some(),
-                    format!("Snapshot {name} does not exist or is not READY."),
-                )?;
+                let path = self.snapshot(name).ok().and_then(|snapshot| snapshot.path.clone());
+                ensure(path.is_some(), format!("Snapshot {name} does not exist or is not READY."))?;
                 (Restore::Named(name.clone()), NextRun::From(path))
             }
             _ => {

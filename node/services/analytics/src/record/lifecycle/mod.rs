@@ -167,11 +167,7 @@ impl Lifecycle {
 impl Application {
     /// The version of the active run, or else the current one.
     pub(crate) fn running_version(&self) -> &crate::record::Version {
-        let running = self
-            .lifecycle
-            .run
-            .as_ref()
-            .and_then(|run| self.versions.get(&run.version));
+        let running = self.lifecycle.run.as_ref().and_then(|run| self.versions.get(&run.version));
         running.map_or(self.current(), AsRef::as_ref)
     }
 

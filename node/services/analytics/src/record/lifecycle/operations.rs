@@ -76,10 +76,7 @@ impl Lifecycle {
 
     /// Ends the operation in progress, if there is one.
     pub(super) fn end(&mut self, error: Option<&str>, now_ms: u64) -> Option<&mut Operation> {
-        let operation = self
-            .operations
-            .last_mut()
-            .filter(|last| last.ended_ms.is_none())?;
+        let operation = self.operations.last_mut().filter(|last| last.ended_ms.is_none())?;
         operation.ended_ms = Some(now_ms.max(operation.started_ms));
         operation.error = error.map(shorten);
         Some(operation)

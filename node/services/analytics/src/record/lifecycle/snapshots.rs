@@ -109,10 +109,7 @@ impl Lifecycle {
 
     pub(crate) fn delete_snapshot(&mut self, name: &str, created_ms: u64) -> Result<()> {
         let snapshot = self.snapshot(name)?;
-        ensure(
-            snapshot.created_ms == created_ms,
-            "The SnapshotCreationTimestamp does not match.",
-        )?;
+        ensure(snapshot.created_ms == created_ms, "The SnapshotCreationTimestamp does not match.")?;
         if !snapshot.has_ended {
             return Err(in_use(format!("Snapshot {name} is still being created.")));
         }
@@ -121,26 +118,18 @@ impl Lifecycle {
     }
 
     fn remove_snapshot(&mut self, number: u64) {
-        let removed = self
-            .snapshots
-            .extract_if(.., |snapshot| snapshot.number == number);
+        let removed = self.snapshots.extract_if(.., |snapshot| snapshot.number == number);
         self.discard.extend(removed.filter_map(|snapshot| snapshot.path));
         self.discard.truncate(DISCARDS_MAX);
     }
 
     /// The path of the newest snapshot that succeeded.
     pub(super) fn latest_snapshot(&self) -> Option<String> {
-        self.snapshots
-            .iter()
-            .rev()
-            .find_map(|snapshot| snapshot.path.clone())
+        self.snapshots.iter().rev().find_map(|snapshot| snapshot.path.clone())
     }
 
     pub(super) fn snapshots_to_take(&self) -> Vec<String> {
-        let wanted = self
-            .snapshots
-            .iter()
-            .filter(|one| !one.has_ended && !one.is_automatic);
+        let wanted = self.snapshots.iter().filter(|one| !one.has_ended && !one.is_automatic);
         wanted.map(Snapshot::id).collect()
     }
 
@@ -152,11 +141,7 @@ impl Lifecycle {
         };
         let active = self.run.as_ref().and_then(|run| run.restore.as_ref());
         let in_use = [active, next, self.fallback.as_ref()];
-        self.discard
-            .iter()
-            .filter(|path| !in_use.contains(&Some(path)))
-            .cloned()
-            .collect()
+        self.discard.iter().filter(|path| !in_use.contains(&Some(path))).cloned().collect()
     }
 
     pub(super) fn note_snapshots(&mut self, report: &Report) {

@@ -11,11 +11,7 @@ use super::updated;
 use crate::record::{Application, Checkpoints, StoredCode, Version, json};
 
 fn running() -> Application {
-    let code = StoredCode {
-        file: Default::default(),
-        md5: String::new(),
-        origin: None,
-    };
+    let code = StoredCode { file: Default::default(), md5: String::new(), origin: None };
     let version = Version {
         id: 1,
         code: Some(code),
@@ -23,10 +19,8 @@ fn running() -> Application {
         rollback_enabled: true,
         ..Version::default()
     };
-    let mut app = Application {
-        versions: [(1, Arc::new(version))].into(),
-        ..Application::default()
-    };
+    let mut app =
+        Application { versions: [(1, Arc::new(version))].into(), ..Application::default() };
     app.start(None, 0).unwrap();
     app.lifecycle.storage = Some("disk".into());
     app.hears(Running);
@@ -74,13 +68,9 @@ impl Application {
     }
 
     fn snapshot_ends(&mut self, result: Result<&str, &str>) {
-        let Goal::Stop(id) = self.assignment().goal else {
-            panic!("no snapshot was asked for")
-        };
+        let Goal::Stop(id) = self.assignment().goal else { panic!("no snapshot was asked for") };
         self.hears_with(if result.is_ok() { Stopped } else { Running }, |report| {
-            report
-                .snapshots
-                .insert(id.clone(), result.map(Into::into).map_err(Into::into));
+            report.snapshots.insert(id.clone(), result.map(Into::into).map_err(Into::into));
         });
     }
 
@@ -130,10 +120,7 @@ fn updates_follow_the_settings_for_rollbacks_checkpoints_and_snapshots() {
     app.is("READY v2, Update FAILED");
 
     let mut app = updating(|version| {
-        version.checkpoints = Some(Checkpoints {
-            enabled: false,
-            ..Checkpoints::default()
-        })
+        version.checkpoints = Some(Checkpoints { enabled: false, ..Checkpoints::default() })
     });
     app.hears(Running);
     app.is("RUNNING v2, Run v2 from old, Update SUCCESSFUL");

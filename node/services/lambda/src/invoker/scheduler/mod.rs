@@ -99,9 +99,9 @@ impl<T: Clone> Scheduler<T> {
     pub(super) fn poll(&mut self, poll: Poll, now: Instant) -> oneshot::Receiver<Batch<T>> {
         let (open, answer) = oneshot::channel();
         let known = self.runners.get(&poll.runner);
-        if known.map_or(self.runners.len() >= RUNNERS_MAX, |known| {
-            known.poll.sequence > poll.sequence
-        }) {
+        if known
+            .map_or(self.runners.len() >= RUNNERS_MAX, |known| known.poll.sequence > poll.sequence)
+        {
             return answer;
         }
         let before = self.runners.remove(&poll.runner);
@@ -118,9 +118,8 @@ impl<T: Clone> Scheduler<T> {
             }
         }
         reported.retain(|id| running.contains(id));
-        let unknown = running
-            .into_iter()
-            .filter(|id| !attempts.contains_key(*id) && !reported.contains(*id));
+        let unknown =
+            running.into_iter().filter(|id| !attempts.contains_key(*id) && !reported.contains(*id));
         let runner = Runner {
             batch: (unknown.cloned().collect(), Vec::new()),
             batch_bytes: 0,
@@ -158,10 +157,7 @@ impl<T: Clone> Scheduler<T> {
             let is_alive = now.duration_since(runner.heard) < LEASE + LEASE_MARGIN;
             if !is_alive && !runner.attempts.is_empty() {
                 tracing::warn!(runner = id, invocations = runner.attempts.len(), "lost a runner");
-                runner
-                    .attempts
-                    .values()
-                    .for_each(|number| drop(self.jobs.remove(number)));
+                runner.attempts.values().for_each(|number| drop(self.jobs.remove(number)));
             }
             is_alive
         });
@@ -184,9 +180,7 @@ impl<T: Clone> Scheduler<T> {
 
     /// What to install for a family, if a runner lacks it.
     pub(super) fn advice(&self, family: &str) -> Option<&String> {
-        self.runners
-            .values()
-            .find_map(|runner| runner.poll.missing.get(family))
+        self.runners.values().find_map(|runner| runner.poll.missing.get(family))
     }
 
     pub(super) fn is_waiting(&self, number: u64) -> bool {
@@ -194,9 +188,7 @@ impl<T: Clone> Scheduler<T> {
     }
 
     pub(super) fn has_waiting(&self, function: &ResourceKey) -> bool {
-        self.waiting
-            .get(function)
-            .is_some_and(|numbers| !numbers.is_empty())
+        self.waiting.get(function).is_some_and(|numbers| !numbers.is_empty())
     }
 
     /// The numbers of running jobs, waiting jobs and runners.
@@ -218,10 +210,7 @@ impl<T: Clone> Scheduler<T> {
         if !self.waiting.contains_key(&job.function) {
             self.turns.push_back(job.function.clone());
         }
-        self.waiting
-            .entry(job.function.clone())
-            .or_default()
-            .insert(number);
+        self.waiting.entry(job.function.clone()).or_default().insert(number);
     }
 
     /// Fills the open polls, and answers those that have news.
@@ -236,10 +225,7 @@ impl<T: Clone> Scheduler<T> {
                 None => passed.push(function),
             }
         }
-        passed
-            .into_iter()
-            .rev()
-            .for_each(|function| self.turns.push_front(function));
+        passed.into_iter().rev().for_each(|function| self.turns.push_front(function));
         for runner in self.runners.values_mut() {
             let has_news = !runner.batch.0.is_empty() || !runner.batch.1.is_empty();
             if let Some(open) = runner.open.take_if(|_| has_news) {
@@ -261,10 +247,7 @@ impl<T: Clone> Scheduler<T> {
         let runner = able.min_by_key(|runner| {
             let load =
                 (runner.attempts.len() * LOAD_STEPS).checked_div(runner.poll.capacity as usize);
-            (
-                load.unwrap_or(LOAD_STEPS),
-                hash(&[&runner.poll.runner, &function.name]),
-            )
+            (load.unwrap_or(LOAD_STEPS), hash(&[&runner.poll.runner, &function.name]))
         })?;
         self.last_number += 1;
         let id = attempt.insert(format!("{}-{}", self.prefix, self.last_number));

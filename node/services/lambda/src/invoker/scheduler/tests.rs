@@ -7,21 +7,9 @@ type Names = Scheduler<&'static str>;
 
 fn submit(scheduler: &mut Names, name: &'static str) -> (u64, Receiver<Report>) {
     let (done, ended) = oneshot::channel();
-    let function = ResourceKey {
-        name: name.to_owned(),
-        ..ResourceKey::default()
-    };
+    let function = ResourceKey { name: name.to_owned(), ..ResourceKey::default() };
     let family = if name == "other" { "nodejs" } else { "python" }.to_owned();
-    (
-        scheduler.submit(Job {
-            function,
-            family,
-            bytes: 1,
-            contents: name,
-            done,
-        }),
-        ended,
-    )
+    (scheduler.submit(Job { function, family, bytes: 1, contents: name, done }), ended)
 }
 
 fn poll(
@@ -62,10 +50,7 @@ fn functions_take_turns_within_the_capacity_and_the_runtimes() {
     let s = &mut Names::new(String::new());
     let _jobs = ["other", "a", "a", "a", "a", "b", "c"].map(|name| submit(s, name));
     let (_, started) = poll(s, "r", 1, &[]).try_recv().unwrap();
-    assert_eq!(
-        Vec::from_iter(started.iter().map(|job| job.1)),
-        ["a", "b", "c", "a"]
-    );
+    assert_eq!(Vec::from_iter(started.iter().map(|job| job.1)), ["a", "b", "c", "a"]);
     assert_eq!(s.counts(), [4, 3, 1]);
 }
 

@@ -13,10 +13,7 @@ pub(super) struct Received {
 
 /// It is read with SQS's names, and written with Lambda's.
 #[derive(Default, Serialize, Deserialize)]
-#[serde(
-    default,
-    rename_all(deserialize = "PascalCase", serialize = "camelCase")
-)]
+#[serde(default, rename_all(deserialize = "PascalCase", serialize = "camelCase"))]
 pub(super) struct Message {
     pub(super) message_id: String,
     pub(super) receipt_handle: String,
@@ -24,10 +21,7 @@ pub(super) struct Message {
     attributes: BTreeMap<String, String>,
     message_attributes: BTreeMap<String, Attribute>,
     /// Absent, null or a digest.
-    #[serde(
-        alias = "MD5OfMessageAttributes",
-        skip_serializing_if = "Option::is_none"
-    )]
+    #[serde(alias = "MD5OfMessageAttributes", skip_serializing_if = "Option::is_none")]
     md5_of_message_attributes: Option<Option<String>>,
     #[serde(alias = "MD5OfBody")]
     md5_of_body: String,
@@ -38,10 +32,7 @@ pub(super) struct Message {
 }
 
 #[derive(Default, Serialize, Deserialize)]
-#[serde(
-    default,
-    rename_all(deserialize = "PascalCase", serialize = "camelCase")
-)]
+#[serde(default, rename_all(deserialize = "PascalCase", serialize = "camelCase"))]
 struct Attribute {
     #[serde(skip_serializing_if = "Option::is_none")]
     string_value: Option<String>,
@@ -77,10 +68,7 @@ impl Message {
             id: self.message_id,
             handle: self.receipt_handle,
             group: self.attributes.remove("MessageGroupId"),
-            sent_ms: self
-                .attributes
-                .get("SentTimestamp")
-                .and_then(|ms| ms.parse().ok()),
+            sent_ms: self.attributes.get("SentTimestamp").and_then(|ms| ms.parse().ok()),
         }
     }
 }

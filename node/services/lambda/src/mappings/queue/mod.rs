@@ -169,11 +169,7 @@ impl<'a> Consumer for Poller<'a> {
 
 impl<'a> Poller<'a> {
     fn queue(&self) -> Result<Arc<QueueView>, String> {
-        let queue = self
-            .task
-            .backend
-            .catalog
-            .resource_at(self.source, self.source.resource);
+        let queue = self.task.backend.catalog.resource_at(self.source, self.source.resource);
         queue.ok_or_else(|| "The queue does not exist.".to_owned())
     }
 
@@ -190,21 +186,15 @@ impl<'a> Poller<'a> {
     /// Reserves memory for one receive.
     async fn reserve(&self) -> Result<Held, String> {
         let each = self.queue()?.settings.message_bytes_max + METADATA_BYTES;
-        Ok(self
-            .task
-            .budget
-            .reserve(each * ENTRIES_MAX.min(self.mapping.batch_size as usize))
-            .await)
+        Ok(self.task.budget.reserve(each * ENTRIES_MAX.min(self.mapping.batch_size as usize)).await)
     }
 
     fn empty_batch(&self) -> Result<Batch<'a>, String> {
         let backend = &self.task.backend;
         let resolved = function::resolve(backend, &self.function);
         let version = resolved.ok_or("The function does not exist.")?.version;
-        let role = Role {
-            function_arn: &self.mapping.function_arn,
-            role_arn: &version.config.role,
-        };
+        let role =
+            Role { function_arn: &self.mapping.function_arn, role_arn: &version.config.role };
         // The queue's timeout may have been set to zero since the mapping was created.
         let visibility_ms = self.queue()?.settings.visibility_timeout_ms.max(1_000);
         Ok(Batch {
@@ -299,11 +289,8 @@ impl<'a> Poller<'a> {
             return Verdict::NotRun;
         }
         batch.event.extend(EVENT_END);
-        let invoking = task.invoke(Call::new(
-            &task.backend,
-            self.function.clone(),
-            batch.event.into(),
-        ));
+        let invoking =
+            task.invoke(Call::new(&task.backend, self.function.clone(), batch.event.into()));
         let outcome = match self.mapping.is_fifo() {
             false => lease.during(invoking).await,
             // The call is cancelled, or it could run beside later messages of its groups.
@@ -384,21 +371,9 @@ impl<'a> Poller<'a> {
         mut body: Value,
     ) -> Result<Bytes, String> {
         body["QueueUrl"] = self.source.resource.into();
-        let input = CallInput::Json {
-            target: &format!("AmazonSQS.{operation}"),
-            body: &body,
-        };
-        let call = InternalCall {
-            who,
-            resource: self.source,
-            input,
-            key: None,
-        };
-        self.task
-            .backend
-            .call(call)
-            .await
-            .map_err(|error| format!("{operation} failed: {error}"))
+        let input = CallInput::Json { target: &format!("AmazonSQS.{operation}"), body: &body };
+        let call = InternalCall { who, resource: self.source, input, key: None };
+        self.task.backend.call(call).await.map_err(|error| format!("{operation} failed: {error}"))
     }
 
     fn count(&self, fate: Fate, messages: usize) {
@@ -408,11 +383,7 @@ impl<'a> Poller<'a> {
 
 /// Adds the delivery of a receipt handle to a lease, unless its queue has been replaced.
 fn hold(lease: &mut Lease<'_>, queue: &QueueView, handle: &str) {
-    if let Ok(ReceiptHandle {
-        group,
-        sequence,
-        delivery,
-    }) = ReceiptHandle::parse(handle)
+    if let Ok(ReceiptHandle { group, sequence, delivery }) = ReceiptHandle::parse(handle)
         && let Some(partition) = queue.of_group(GroupId(group))
     {
         lease.add(partition, Receipt { sequence, delivery });

@@ -69,10 +69,7 @@ impl Consumer<'_> {
         let mut opener = backend.sealer.opener(None, Some(&session));
         for record in records {
             if record.is_envelope {
-                opener
-                    .open(&mut record.data)
-                    .await
-                    .map_err(|error| error.to_string())?;
+                opener.open(&mut record.data).await.map_err(|error| error.to_string())?;
             }
         }
         let common = json!({
@@ -83,11 +80,7 @@ impl Consumer<'_> {
             "awsRegion": self.mapping.region,
             "eventSourceARN": self.mapping.source_arn,
         });
-        Ok(Encoder {
-            shard,
-            filters: &self.filters,
-            common: members(&common),
-        })
+        Ok(Encoder { shard, filters: &self.filters, common: members(&common) })
     }
 
     pub(super) fn count(&self, fate: Fate, records: usize) {
@@ -96,19 +89,11 @@ impl Consumer<'_> {
 
     fn role_arn(&self) -> Result<String, String> {
         let function = function::resolve(&self.task.backend, &self.function);
-        Ok(function
-            .ok_or_else(|| Outcome::Missing.to_string())?
-            .version
-            .config
-            .role
-            .clone())
+        Ok(function.ok_or_else(|| Outcome::Missing.to_string())?.version.config.role.clone())
     }
 
     fn role<'a>(&'a self, role_arn: &'a str) -> Role<'a> {
-        Role {
-            function_arn: &self.mapping.function_arn,
-            role_arn,
-        }
+        Role { function_arn: &self.mapping.function_arn, role_arn }
     }
 }
 
@@ -169,12 +154,7 @@ impl Delivery<'_> {
     }
 
     async fn invoke(&self, batch: &Batch) -> Result<Attempt, String> {
-        let Consumer {
-            task,
-            function,
-            status,
-            ..
-        } = self.consumer;
+        let Consumer { task, function, status, .. } = self.consumer;
         if let Some(last) = batch.entries.last() {
             let age_ms = self.now_ms.saturating_sub(last.arrived_ms);
             task.backend
@@ -222,10 +202,7 @@ impl Delivery<'_> {
         let (mut first_failed, mut state) = (None, None);
         if self.consumer.mapping.reports_item_failures {
             let numbers = Vec::from_iter(
-                batch
-                    .entries
-                    .iter()
-                    .map(|entry| sequence_number(self.shard, entry)),
+                batch.entries.iter().map(|entry| sequence_number(self.shard, entry)),
             );
             let failed =
                 failed_items(response, &Vec::from_iter(numbers.iter().map(String::as_str)));
@@ -234,20 +211,14 @@ impl Delivery<'_> {
         if self.window.is_some() && !batch.entries.is_empty() {
             let parsed = serde_json::from_slice::<WithState>(response);
             state = Some(
-                parsed
-                    .map_err(|_| "The function's response has no state.")?
-                    .state
-                    .to_string(),
+                parsed.map_err(|_| "The function's response has no state.")?.state.to_string(),
             );
         }
         Ok((first_failed, state))
     }
 
     fn event(&self, batch: &Batch) -> String {
-        let records = batch
-            .entries
-            .iter()
-            .filter_map(|entry| self.payloads.get(&entry.index));
+        let records = batch.entries.iter().filter_map(|entry| self.payloads.get(&entry.index));
         let records = Vec::from_iter(records.map(String::as_str)).join(",");
         let Some(window) = self.window else {
             return format!(r#"{{"Records":[{records}]}}"#);
@@ -264,14 +235,7 @@ impl Delivery<'_> {
 
     /// Sends the batch's failure record, if the mapping has a destination.
     async fn discard(&self, batch: &Batch, condition: Condition) -> Result<Attempt, String> {
-        let Consumer {
-            task,
-            mapping,
-            settings,
-            function,
-            status,
-            ..
-        } = self.consumer;
+        let Consumer { task, mapping, settings, function, status, .. } = self.consumer;
         let (shard, size) = (ShardId(self.shard.number).to_string(), batch.entries.len());
         if condition != Condition::RetryAttemptsExhausted {
             status.failed(format!("{condition:?}: gave up {size} records of {shard}."));
@@ -327,10 +291,7 @@ impl Delivery<'_> {
 }
 
 pub(super) fn entry(record: &Record) -> Entry {
-    Entry {
-        index: record.index,
-        arrived_ms: record.arrived_ms,
-    }
+    Entry { index: record.index, arrived_ms: record.arrived_ms }
 }
 
 fn sequence_number(shard: &ShardRecord, entry: &Entry) -> String {

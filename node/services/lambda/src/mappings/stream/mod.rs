@@ -45,11 +45,7 @@ pub(crate) async fn run(task: &Task, mapping: &Mapping) {
         budget: Budget::new(MAPPING_BYTES_MAX),
         status: Reporter::default(),
     };
-    join(
-        follow(&consumer),
-        consumer.status.publish(&task.backend, &mapping.uuid),
-    )
-    .await;
+    join(follow(&consumer), consumer.status.publish(&task.backend, &mapping.uuid)).await;
 }
 
 /// Shards are known by their groups, which are never reused. So a stream that was deleted and
@@ -77,14 +73,9 @@ async fn follow(consumer: &Consumer<'_>) {
             consumer.status.failed(source::not_found(arn));
         }
         let seen = record.map(|record| (record.created_ms, record.version));
-        let changed = backend
-            .catalog
-            .comes_true(Instant::now() + RECHECK_INTERVAL, |catalog| {
-                catalog
-                    .resource(&key)
-                    .map(|record| (record.created_ms, record.version))
-                    != seen
-            });
+        let changed = backend.catalog.comes_true(Instant::now() + RECHECK_INTERVAL, |catalog| {
+            catalog.resource(&key).map(|record| (record.created_ms, record.version)) != seen
+        });
         tokio::select! {
             biased;
             Some(group) = readers.next() => {

@@ -11,18 +11,13 @@ use crate::mappings::store::read_here;
 
 /// The mappings of a stream in its own account, with the positions that this node has.
 pub fn stream_readers(backend: &Backend, arn: &str, shards: &[ShardRecord]) -> Vec<StreamReader> {
-    let first = Arn::parse(arn)
-        .map(|arn| record::key(arn.account, arn.region, ""))
-        .unwrap_or_default();
+    let first =
+        Arn::parse(arn).map(|arn| record::key(arn.account, arn.region, "")).unwrap_or_default();
     let mappings: Vec<Mapping> = backend.catalog.read(|c| {
         let all = c.resources(&first, None).filter_map(Mapping::of);
-        all.filter(|mapping| mapping.source_arn.split("/consumer/").next() == Some(arn))
-            .collect()
+        all.filter(|mapping| mapping.source_arn.split("/consumer/").next() == Some(arn)).collect()
     });
-    mappings
-        .iter()
-        .filter_map(|mapping| reader(backend, mapping, shards))
-        .collect()
+    mappings.iter().filter_map(|mapping| reader(backend, mapping, shards)).collect()
 }
 
 fn reader(backend: &Backend, mapping: &Mapping, shards: &[ShardRecord]) -> Option<StreamReader> {

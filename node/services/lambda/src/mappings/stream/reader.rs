@@ -66,17 +66,9 @@ impl Reader<'_> {
     /// Continues from the stored position to the shard's end.
     async fn resume(&mut self) -> Option<()> {
         let Consumer { task, mapping, .. } = self.consumer;
-        let mut stored = Stored::read(&task.backend, &mapping.uuid, self.shard.group)
-            .await
-            .ok()?;
+        let mut stored = Stored::read(&task.backend, &mapping.uuid, self.shard.group).await.ok()?;
         let start = Position {
-            next: self
-                .consumer
-                .settings
-                .start_indexes
-                .get(&self.shard.group)
-                .copied()
-                .unwrap_or(0),
+            next: self.consumer.settings.start_indexes.get(&self.shard.group).copied().unwrap_or(0),
             ..Position::default()
         };
         let mut position = stored.value.get_or_insert(start).clone();
@@ -193,14 +185,10 @@ impl Reader<'_> {
             window: round.end.window.as_ref(),
             now_ms: self.now_ms(),
         };
-        let (lanes, attempts): (Vec<_>, Vec<_>) = round
-            .batches()
-            .map(|(lane, batch)| (lane, delivery.attempt(batch)))
-            .unzip();
+        let (lanes, attempts): (Vec<_>, Vec<_>) =
+            round.batches().map(|(lane, batch)| (lane, delivery.attempt(batch))).unzip();
         let attempts = lanes.into_iter().zip(join_all(attempts).await);
-        attempts.fold(true, |pauses, (lane, attempt)| {
-            round.apply(lane, attempt) && pauses
-        })
+        attempts.fold(true, |pauses, (lane, attempt)| round.apply(lane, attempt) && pauses)
     }
 
     /// Reads the payloads of each lane's next batch, as far as the shard still has them.
@@ -213,9 +201,7 @@ impl Reader<'_> {
             read.records.retain(|record| missing.contains(&record.index));
             let encoder = self.consumer.open(self.shard, &mut read.records).await?;
             for record in &read.records {
-                loaded
-                    .payloads
-                    .extend(encoder.encode(record).map(|json| (record.index, json)));
+                loaded.payloads.extend(encoder.encode(record).map(|json| (record.index, json)));
             }
             missing = missing.split_off(&read.next.max(first + 1));
         }
@@ -225,10 +211,7 @@ impl Reader<'_> {
     async fn reserve(&self) -> Loaded {
         let own = self.consumer.budget.reserve(COPIES * ROUND_BYTES_MAX).await;
         let shared = self.consumer.task.budget.reserve(COPIES * ROUND_BYTES_MAX).await;
-        Loaded {
-            payloads: Payloads::new(),
-            held: [own, shared],
-        }
+        Loaded { payloads: Payloads::new(), held: [own, shared] }
     }
 
     async fn read(&mut self, from: u64, count: u64, wait: Duration) -> Result<Records, String> {

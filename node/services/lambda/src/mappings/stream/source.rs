@@ -24,12 +24,7 @@ pub(super) fn key(source_arn: &str) -> Option<ResourceKey> {
         resource_type: ResourceType::Stream.into(),
         account: arn.account.to_owned(),
         region: arn.region.to_owned(),
-        name: arn
-            .resource
-            .strip_prefix("stream/")?
-            .split('/')
-            .next()?
-            .to_owned(),
+        name: arn.resource.strip_prefix("stream/")?.split('/').next()?.to_owned(),
     })
 }
 
@@ -60,11 +55,7 @@ pub(super) fn authorize(
         false => &["kinesis:GetRecords", "kinesis:GetShardIterator"],
     };
     for action in actions {
-        if backend
-            .access
-            .check(&session, action, &target, &Keys::default())
-            .is_err()
-        {
+        if backend.access.check(&session, action, &target, &Keys::default()).is_err() {
             // Terraform retries when it sees "ensure the role can perform".
             return Err(format!(
                 "Cannot access stream {source_arn}. Please ensure the role can perform {action}."

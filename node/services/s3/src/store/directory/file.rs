@@ -61,9 +61,7 @@ impl Stored {
         let range = range.unwrap_or(0..self.meta.size);
         range.clone().step_by(PIECE_BYTES).map(move |start| {
             let mut piece = vec![0; (range.end - start).min(PIECE_BYTES as u64) as usize];
-            self.file
-                .read_exact_at(&mut piece, start)
-                .map_err(errors::store_failed)?;
+            self.file.read_exact_at(&mut piece, start).map_err(errors::store_failed)?;
             Ok(piece.into())
         })
     }

@@ -53,11 +53,7 @@ impl Directory {
     pub fn open(root: PathBuf, env: &Env) -> io::Result<Directory> {
         existing(fs::remove_dir_all(root.join(INCOMING)))?;
         fs::create_dir_all(root.join(INCOMING))?;
-        Ok(Directory {
-            root,
-            env: env.clone(),
-            changing: Arc::default(),
-        })
+        Ok(Directory { root, env: env.clone(), changing: Arc::default() })
     }
 }
 
@@ -66,11 +62,7 @@ impl Store for Directory {
         Box::pin(async move {
             let mut pieces = std::mem::take(&mut request.body).into_stream();
             let (sender, mut receiver) = mpsc::channel(1);
-            let job = Job {
-                bucket: self.root.join(&request.bucket),
-                store: self.clone(),
-                request,
-            };
+            let job = Job { bucket: self.root.join(&request.bucket), store: self.clone(), request };
             let done = tokio::task::spawn_blocking(move || {
                 // A body ends with `None`. A channel that just closes means a cancelled call.
                 let cancelled = || Some(Err(errors::incomplete_body()));
@@ -86,9 +78,7 @@ impl Store for Directory {
                 }
             }
             drop(sender);
-            done.await
-                .map_err(errors::store_failed)?
-                .map_err(|failure| failure.0)
+            done.await.map_err(errors::store_failed)?.map_err(|failure| failure.0)
         })
     }
 }
@@ -158,10 +148,7 @@ impl Job {
                 buckets.push(json!({"Name": name, "CreationDate": created}));
             }
         }
-        Ok(xml::reply(
-            "ListAllMyBucketsResult",
-            json!({"Buckets": {"Bucket": buckets}}),
-        ))
+        Ok(xml::reply("ListAllMyBucketsResult", json!({"Buckets": {"Bucket": buckets}})))
     }
 
     fn create_bucket(&self) -> Reply {
@@ -184,11 +171,7 @@ impl Job {
     }
 
     fn path_of(&self, bucket: &str, key: &str) -> PathBuf {
-        self.store
-            .root
-            .join(bucket)
-            .join("objects")
-            .join(payload_hash(key.as_bytes()))
+        self.store.root.join(bucket).join("objects").join(payload_hash(key.as_bytes()))
     }
 
     /// The file of the request's object.
@@ -202,11 +185,7 @@ impl Job {
 
     /// The length of a page, by this parameter. S3's limit and default is 1,000.
     fn page_length(&self, parameter: &str) -> usize {
-        self.request
-            .parameter(parameter)
-            .parse()
-            .unwrap_or(usize::MAX)
-            .min(1000)
+        self.request.parameter(parameter).parse().unwrap_or(usize::MAX).min(1000)
     }
 
     /// A random name. Later ones sort higher.
@@ -218,9 +197,7 @@ impl Job {
 
 fn names_in(directory: &Path) -> io::Result<Vec<String>> {
     let entries = fs::read_dir(directory)?;
-    entries
-        .map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned()))
-        .collect()
+    entries.map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned())).collect()
 }
 
 /// Turns the error for a missing file into `None`.

@@ -46,36 +46,25 @@ impl Job {
         set("accept-ranges", "bytes")?;
         set("content-type", "binary/octet-stream")?;
         set("content-length", &meta.size.to_string())?;
-        meta.headers
-            .iter()
-            .try_for_each(|(name, value)| set(name, value))?;
+        meta.headers.iter().try_for_each(|(name, value)| set(name, value))?;
         if !meta.tags.is_empty() {
             set("x-amz-tagging-count", &meta.tags.len().to_string())?;
         }
-        let is_same = self
-            .header("if-range")
-            .is_none_or(|tag| tag == meta.etag || tag == modified);
-        let range = self
-            .header("range")
-            .filter(|_| is_same)
-            .and_then(|text| range(text, meta.size));
+        let is_same = self.header("if-range").is_none_or(|tag| tag == meta.etag || tag == modified);
+        let range =
+            self.header("range").filter(|_| is_same).and_then(|text| range(text, meta.size));
         if let Some(Range { start, end }) = range {
             if start >= end {
                 return Err(errors::invalid_range().into());
             }
-            set(
-                "content-range",
-                &format!("bytes {start}-{}/{}", end - 1, meta.size),
-            )?;
+            set("content-range", &format!("bytes {start}-{}/{}", end - 1, meta.size))?;
             set("content-length", &(end - start).to_string())?;
             *response.status_mut() = StatusCode::PARTIAL_CONTENT;
         }
         if self.request.operation == Operation::GetObject {
             let pieces = futures::stream::try_unfold(object.read(range), |mut pieces| async {
                 let next = move || Ok(pieces.next().transpose()?.map(|piece| (piece, pieces)));
-                tokio::task::spawn_blocking(next)
-                    .await
-                    .map_err(errors::store_failed)?
+                tokio::task::spawn_blocking(next).await.map_err(errors::store_failed)?
             });
             *response.body_mut() = Body::Stream(Box::pin(pieces));
         }
@@ -92,10 +81,7 @@ impl Job {
     pub(super) fn set_tags(&self, tags: Tags) -> Reply {
         let _changing = self.store.changing.lock();
         let object = self.object()?;
-        let meta = Meta {
-            tags,
-            ..object.meta.clone()
-        };
+        let meta = Meta { tags, ..object.meta.clone() };
         Draft::write(self, meta, &mut object.read(None))?.install(&self.path())?;
         Ok(Response::default())
     }
@@ -121,10 +107,7 @@ impl Job {
         let header = |name: &str| Some((name.to_owned(), self.header(name)?.to_owned()));
         Ok(Meta {
             key: self.request.key.clone(),
-            headers: names
-                .filter(|name| routes::is_stored(name))
-                .filter_map(header)
-                .collect(),
+            headers: names.filter(|name| routes::is_stored(name)).filter_map(header).collect(),
             tags: Tags::from_iter(names::pairs(self.header("x-amz-tagging").unwrap_or_default())?),
             ..Meta::default()
         })
@@ -149,12 +132,10 @@ impl Job {
         let is_own =
             |tag: &str| ["*", meta.etag.trim_matches('"')].contains(&tag.trim_matches(['"', ' ']));
         let is_same = |by_tag, by_time| {
-            header(by_tag)
-                .map(|tags| tags.split(',').any(is_own))
-                .or_else(|| {
-                    let since = chrono::DateTime::parse_from_rfc2822(header(by_time)?).ok()?;
-                    Some(i128::from(meta.modified_ms) <= since.timestamp_millis().into())
-                })
+            header(by_tag).map(|tags| tags.split(',').any(is_own)).or_else(|| {
+                let since = chrono::DateTime::parse_from_rfc2822(header(by_time)?).ok()?;
+                Some(i128::from(meta.modified_ms) <= since.timestamp_millis().into())
+            })
         };
         if is_same("if-match", "if-unmodified-since") == Some(false) {
             return Err(errors::precondition_failed());
@@ -182,8 +163,5 @@ pub(super) fn stored(meta: &Meta) -> Reply {
 }
 
 pub(super) fn copied(root: &str, meta: &Meta) -> Response<Body> {
-    xml::reply(
-        root,
-        json!({"ETag": meta.etag, "LastModified": xml::time(meta.modified_ms)}),
-    )
+    xml::reply(root, json!({"ETag": meta.etag, "LastModified": xml::time(meta.modified_ms)}))
 }

@@ -32,10 +32,7 @@ impl Job {
 
     pub(super) fn add_part(&self, data: Data<'_>) -> Result<Meta, Failure> {
         let number = self.request.parameter("partNumber").parse::<u32>();
-        let path = self
-            .upload()?
-            .0
-            .join(number.map_err(|_| invalid_part())?.to_string());
+        let path = self.upload()?.0.join(number.map_err(|_| invalid_part())?.to_string());
         Draft::write(self, Meta::default(), data)?.install(&path)
     }
 
@@ -45,10 +42,7 @@ impl Job {
             let wanted = range(text, source.meta.size).filter(|range| !range.is_empty());
             wanted.ok_or_else(errors::invalid_range)
         });
-        Ok(copied(
-            "CopyPartResult",
-            &self.add_part(&mut source.read(wanted.transpose()?))?,
-        ))
+        Ok(copied("CopyPartResult", &self.add_part(&mut source.read(wanted.transpose()?))?))
     }
 
     pub(super) fn complete_upload(&self, completion: &Completion) -> Reply {
@@ -66,10 +60,7 @@ impl Job {
             let found = Stored::open(&directory.join(part.part_number.to_string()));
             let is_listed =
                 |found: &Stored| found.meta.etag.trim_matches('"') == part.e_tag.trim_matches('"');
-            found
-                .map_err(errors::store_failed)?
-                .filter(is_listed)
-                .ok_or_else(invalid_part)
+            found.map_err(errors::store_failed)?.filter(is_listed).ok_or_else(invalid_part)
         };
         let (parts, mut md5, mut size) = (&completion.parts, Md5::new(), 0);
         for (index, part) in parts.iter().enumerate() {
@@ -81,10 +72,7 @@ impl Job {
             md5.update(hex::decode(found.etag.trim_matches('"')).unwrap_or_default());
             size += found.size;
         }
-        if self
-            .header("x-amz-mp-object-size")
-            .is_some_and(|given| given.parse() != Ok(size))
-        {
+        if self.header("x-amz-mp-object-size").is_some_and(|given| given.parse() != Ok(size)) {
             return Err(errors::invalid_request("The parts do not have the declared size.").into());
         }
         let etag = format!("\"{}-{}\"", hex::encode(md5.finalize()), parts.len());
@@ -92,12 +80,7 @@ impl Job {
             Ok(part) => Box::new(part.read(None)) as Box<dyn Iterator<Item = _>>,
             Err(error) => Box::new(once(Err(error))),
         });
-        let meta = Meta {
-            etag,
-            upload_id,
-            modified_ms: 0,
-            ..meta
-        };
+        let meta = Meta { etag, upload_id, modified_ms: 0, ..meta };
         let meta = self.publish(Draft::write(self, meta, &mut data)?)?;
         existing(fs::remove_dir_all(&directory))?;
         Ok(reply(meta))
@@ -111,15 +94,12 @@ impl Job {
     pub(super) fn list_parts(&self) -> Reply {
         let (request, (directory, _)) = (&self.request, self.upload()?);
         let after: u32 = request.parameter("part-number-marker").parse().unwrap_or(0);
-        let numbers = names_in(&directory)?
-            .into_iter()
-            .filter_map(|name| name.parse::<u32>().ok());
+        let numbers = names_in(&directory)?.into_iter().filter_map(|name| name.parse::<u32>().ok());
         let numbers = BTreeSet::from_iter(numbers.filter(|number| *number > after));
         let (length, mut page) = (self.page_length("max-parts"), Vec::new());
         for number in numbers.iter().take(length) {
-            let meta = Stored::open(&directory.join(number.to_string()))?
-                .ok_or_else(no_upload)?
-                .meta;
+            let meta =
+                Stored::open(&directory.join(number.to_string()))?.ok_or_else(no_upload)?.meta;
             page.push(json!({
                 "PartNumber": number, "ETag": meta.etag, "Size": meta.size,
                 "LastModified": xml::time(meta.modified_ms),
@@ -177,8 +157,5 @@ fn no_upload() -> ApiError {
 }
 
 fn invalid_part() -> ApiError {
-    ApiError::new(
-        &errors::INVALID_PART,
-        "A part is missing, or has another entity tag.",
-    )
+    ApiError::new(&errors::INVALID_PART, "A part is missing, or has another entity tag.")
 }

@@ -99,13 +99,10 @@ impl<'a> Attempt<'a> {
             None if self.memory.strike(self.receipt.sequence) < STRIKES_MAX => {
                 Err(Postponed(Duration::ZERO))
             }
-            None => guard
-                .catch(group, self.give_up_poison())
-                .await
-                .unwrap_or_else(|| {
-                    self.worker.metrics.lost();
-                    Ok(Settled::Done(self.receipt))
-                }),
+            None => guard.catch(group, self.give_up_poison()).await.unwrap_or_else(|| {
+                self.worker.metrics.lost();
+                Ok(Settled::Done(self.receipt))
+            }),
         };
         settled.unwrap_or_else(|Postponed(pause)| self.later(pause))
     }
@@ -138,9 +135,7 @@ impl<'a> Attempt<'a> {
         };
         let delay_max = Duration::from_secs(target.retries.max_delay_target.into());
         let limits = Limits {
-            calls_max: function
-                .as_ref()
-                .map_or(CALLS_MAX, |limit| limit.max.min(CALLS_MAX)),
+            calls_max: function.as_ref().map_or(CALLS_MAX, |limit| limit.max.min(CALLS_MAX)),
             per_second_max: target.per_second_max,
             pause_max: delay_max.min(PROBE_PAUSE_MAX),
         };
@@ -209,10 +204,7 @@ impl<'a> Attempt<'a> {
             let strikes = self.memory.strike(self.receipt.sequence);
             return (strikes < STRIKES_MAX).then(|| FUNCTION_PAUSE.saturating_mul(strikes));
         }
-        let by_time = self
-            .place
-            .outage()
-            .map_or(0, |outage| self.attempts(target, &outage));
+        let by_time = self.place.outage().map_or(0, |outage| self.attempts(target, &outage));
         let attempts = self.message.receive_count.max(by_time);
         let pause = target.retries.delay_before(attempts.saturating_add(1));
         self.place.drain(pause.is_none());
@@ -235,8 +227,7 @@ impl<'a> Attempt<'a> {
             Some(_) => self.pack(target).await?.body,
             None => Bytes::new(),
         };
-        self.give_up(target, &outage.reason, letter, "retries exhausted")
-            .await
+        self.give_up(target, &outage.reason, letter, "retries exhausted").await
     }
 
     fn attempts(&self, target: &Target, outage: &Outage) -> u32 {
@@ -251,8 +242,7 @@ impl<'a> Attempt<'a> {
             return Ok(Settled::Done(self.receipt));
         };
         let body = self.message.body.clone();
-        self.give_up(&target, "internal error while sending", body, "internal error")
-            .await
+        self.give_up(&target, "internal error while sending", body, "internal error").await
     }
 
     async fn give_up(
@@ -273,13 +263,10 @@ impl<'a> Attempt<'a> {
     }
 
     async fn target(&self) -> Result<Option<Arc<Target>>, Postponed> {
-        self.worker
-            .target(self.sender, &self.fields)
-            .await
-            .map_err(|error| {
-                tracing::debug!(sender = %self.sender, %error, "a subscription is not known yet");
-                Postponed(OWN_PAUSE)
-            })
+        self.worker.target(self.sender, &self.fields).await.map_err(|error| {
+            tracing::debug!(sender = %self.sender, %error, "a subscription is not known yet");
+            Postponed(OWN_PAUSE)
+        })
     }
 
     async fn pack(&self, target: &Target) -> Result<Outbound, Postponed> {

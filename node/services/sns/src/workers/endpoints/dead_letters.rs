@@ -57,14 +57,10 @@ impl Endpoints {
             delay_ms: queue.view.settings.delay_ms,
             ..SendEntry::default()
         };
-        let send = QueueOp::Send(Send {
-            entries: vec![entry],
-        });
+        let send = QueueOp::Send(Send { entries: vec![entry] });
         // Always use the first partition: it is permanent, so it can detect duplicates.
         let to = queue.view.partitions[0].group;
-        self.internal
-            .queue_once(to, invocation(group, ended.message), send)
-            .await?;
+        self.internal.queue_once(to, invocation(group, ended.message), send).await?;
         node_sqs::meters::sent(&self.topics.meters, &queue.view, Some(bytes.into()));
         self.metrics.buried();
         self.count(ended, |totals| totals.redriven += 1);

@@ -54,10 +54,7 @@ impl Notice<'_> {
         let notification = self.notification(&attributes)?;
         let signature = self.sign(signing, notification.string_to_sign()).await?;
         let arn = &self.subscribed.arn;
-        Ok(
-            signature
-                .with_signer(|signer| notification.lambda_event(signer, arn, &unsubscribe_url)),
-        )
+        Ok(signature.with_signer(|signer| notification.lambda_event(signer, arn, &unsubscribe_url)))
     }
 
     /// The subject and the text of an email.
@@ -127,9 +124,9 @@ impl Notice<'_> {
     fn confirmation<'a>(&'a self, subscribe_url: &'a str) -> Confirmation<'a> {
         Confirmation {
             kind: match self.fields.kind() {
-                DeliveryKind::UnsubscribeConfirmation => ConfirmationKind::Unsubscribe {
-                    subscription_arn: &self.subscribed.arn,
-                },
+                DeliveryKind::UnsubscribeConfirmation => {
+                    ConfirmationKind::Unsubscribe { subscription_arn: &self.subscribed.arn }
+                }
                 _ => ConfirmationKind::Subscribe,
             },
             message_id: self.message_id(),

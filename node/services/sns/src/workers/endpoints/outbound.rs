@@ -55,10 +55,7 @@ impl Contents<'_> {
         let (body, way) = match &self.target.to {
             Recipient::Url(url) => {
                 let notice = self.notice()?;
-                let way = Transport::Http {
-                    url: url.clone(),
-                    headers: notice.headers()?,
-                };
+                let way = Transport::Http { url: url.clone(), headers: notice.headers()? };
                 (notice.body(signing).await?, way)
             }
             Recipient::Function(arn) => {

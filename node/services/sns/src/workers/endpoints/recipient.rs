@@ -33,9 +33,7 @@ impl Recipient {
             Recipient::Url(address)
             | Recipient::Function(address)
             | Recipient::Mailbox { address, .. }
-            | Recipient::Phone {
-                number: address, ..
-            } => address.clone(),
+            | Recipient::Phone { number: address, .. } => address.clone(),
             Recipient::Device(device) => device.to_string(),
         }
     }
@@ -57,14 +55,12 @@ pub(super) fn recipient(
     Some(match protocol {
         Protocol::Http | Protocol::Https => Recipient::Url(address),
         Protocol::Lambda => Recipient::Function(address),
-        Protocol::Email | Protocol::EmailJson => Recipient::Mailbox {
-            address,
-            is_json: protocol == Protocol::EmailJson,
-        },
-        Protocol::Sms => Recipient::Phone {
-            number: address,
-            account: Account::of(catalog, sender),
-        },
+        Protocol::Email | Protocol::EmailJson => {
+            Recipient::Mailbox { address, is_json: protocol == Protocol::EmailJson }
+        }
+        Protocol::Sms => {
+            Recipient::Phone { number: address, account: Account::of(catalog, sender) }
+        }
         Protocol::Application => Recipient::Device(EndpointRef::read(&address)?),
         // Topics deliver to queues and delivery streams directly.
         Protocol::Sqs | Protocol::Firehose => return None,

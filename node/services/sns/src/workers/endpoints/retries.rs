@@ -38,12 +38,8 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn only_the_time_in_which_an_endpoint_was_seen_failing_counts() {
         let (seconds, first) = (Duration::from_secs, Instant::now());
-        let outage = Outage {
-            first,
-            last: first + seconds(45),
-            reason: String::new(),
-            next_probe: first,
-        };
+        let outage =
+            Outage { first, last: first + seconds(45), reason: String::new(), next_probe: first };
         sleep(seconds(55)).await;
         // Retries are 20 seconds apart.
         let attempts = |age| attempts_during(&outage, &RetryPolicy::default(), seconds(age));

@@ -47,11 +47,7 @@ impl Endpoints {
             let busy = memory.lanes.busy(now, is_crowded);
             let has_more = turn.guard().pause(id).is_none() && has_visible(&group, &busy);
             if !has_more && under_way.is_empty() {
-                return if has_visible(&group, &[]) {
-                    PAUSE
-                } else {
-                    DONE_PAUSE
-                };
+                return if has_visible(&group, &[]) { PAUSE } else { DONE_PAUSE };
             }
             let has_room = under_way.len() < UNDER_WAY_MAX && now >= rests_until;
             if !(has_more && has_room) {

@@ -36,10 +36,7 @@ pub(super) struct EndpointState {
 impl EndpointStates {
     pub(super) fn of(&self, group: GroupId) -> Arc<EndpointState> {
         let (mut all, now) = (self.0.lock(), Instant::now());
-        if all
-            .swept
-            .is_none_or(|swept| now.duration_since(swept) >= SWEEP_INTERVAL)
-        {
+        if all.swept.is_none_or(|swept| now.duration_since(swept) >= SWEEP_INTERVAL) {
             all.swept = Some(now);
             // A turn that holds the state may still add to it.
             all.by_group

@@ -79,9 +79,8 @@ impl Targets {
         if known.len() >= KNOWN_MAX {
             known.retain(|_, (asked, _)| now.duration_since(*asked) < FRESH);
         }
-        let (asked, found) = known
-            .entry((topic, id.clone()))
-            .or_insert_with(|| (now, Found::default()));
+        let (asked, found) =
+            known.entry((topic, id.clone())).or_insert_with(|| (now, Found::default()));
         if now.duration_since(*asked) >= FRESH {
             (*asked, *found) = (now, Found::default());
         }
@@ -112,16 +111,10 @@ impl Endpoints {
         }
         let group = view.log().group;
         let ask = async || {
-            let list = List {
-                id: fields.subscription.clone(),
-                max: 1,
-                ..List::default()
-            };
+            let list = List { id: fields.subscription.clone(), max: 1, ..List::default() };
             let mut listed = self.internal.subscriptions(group, list).await?;
             let found = listed.subscriptions.pop().filter(|found| !found.is_pending());
-            Ok(found
-                .and_then(|found| subscribed(catalog, sender, &view, &found))
-                .map(Arc::new))
+            Ok(found.and_then(|found| subscribed(catalog, sender, &view, &found)).map(Arc::new))
         };
         let place = self.targets.place(group, &fields.subscription);
         place.get_or_try_init(ask).await.cloned()

@@ -115,10 +115,7 @@ impl Audience {
             };
             // Gaps in the numbering are subscriptions that have ended.
             subscriber.ended_before = number - before - 1;
-            match settings
-                .filter
-                .map(|(text, scope)| FilterPolicy::parse(&text, scope))
-            {
+            match settings.filter.map(|(text, scope)| FilterPolicy::parse(&text, scope)) {
                 None => unfiltered.push(number),
                 Some(Ok(policy)) => policies.push((number, policy)),
                 // The API rejects such policies. Deliver nothing rather than unwanted messages.
@@ -157,10 +154,9 @@ impl Audience {
 
     /// Finds the subscribers that get a message.
     pub(super) fn of_message(&self, message: &Message) -> Receivers {
-        let filtered = self.matcher.filter(&Published {
-            attributes: &message.attributes,
-            body: message.text(),
-        });
+        let filtered = self
+            .matcher
+            .filter(&Published { attributes: &message.attributes, body: message.text() });
         let all = self.unfiltered.iter().copied().chain(filtered.matching);
         let all = all.filter(|number| self.subscribers[number].is_for(message));
         let unmatched = filtered.unmatched.into_iter();
@@ -205,10 +201,7 @@ fn subscriber(
         _ => protocol.as_str(),
     };
     let id = SubscriptionId(subscription.id.as_ref().try_into().ok()?);
-    let arn = SubscriptionRef {
-        topic: topic.clone(),
-        id,
-    };
+    let arn = SubscriptionRef { topic: topic.clone(), id };
     let dead_letters = settings.dead_letters.as_ref();
     Some(Subscriber {
         number: subscription.number,
@@ -293,16 +286,8 @@ impl Audiences {
         let (topic, endpoint) = (topic.clone(), endpoint.clone());
         let is_large = subscriptions.len() > AT_ONCE_MAX;
         let new = move || Arc::new(Audience::new(&topic, &endpoint, subscriptions.iter()));
-        let audience = if is_large {
-            spawn_blocking(new).await?
-        } else {
-            new()
-        };
-        let known = Known {
-            replica: Arc::downgrade(group),
-            version,
-            audience: audience.clone(),
-        };
+        let audience = if is_large { spawn_blocking(new).await? } else { new() };
+        let known = Known { replica: Arc::downgrade(group), version, audience: audience.clone() };
         let mut all = self.0.lock();
         // Drop the entries of closed replicas.
         all.retain(|_, known| known.replica.strong_count() > 0);

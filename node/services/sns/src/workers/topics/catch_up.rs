@@ -47,10 +47,7 @@ impl Worker for CatchUps {
         let group = self.0.led(turn.group)?;
         let tries = behind(&group).into_iter();
         let tries = tries.map(|subscriber| self.0.catch_up(&group, turn, subscriber).boxed());
-        let pauses: Vec<_> = stream::iter(tries)
-            .buffer_unordered(QUEUES_AT_ONCE)
-            .collect()
-            .await;
+        let pauses: Vec<_> = stream::iter(tries).buffer_unordered(QUEUES_AT_ONCE).collect().await;
         pauses.into_iter().flatten().min()
     }
 }
@@ -62,10 +59,8 @@ fn behind(group: &Group) -> Vec<Behind> {
             return Vec::new();
         };
         let behind = topic.behind().iter().filter(|(_, done)| **done < topic.done());
-        let behind = behind.map(|(subscription, done)| Behind {
-            subscription: *subscription,
-            done: *done,
-        });
+        let behind =
+            behind.map(|(subscription, done)| Behind { subscription: *subscription, done: *done });
         behind.collect()
     })
 }
@@ -79,10 +74,7 @@ impl Delivery {
         turn: &Turn,
         subscriber: Behind,
     ) -> Option<Duration> {
-        let Behind {
-            subscription,
-            mut done,
-        } = subscriber;
+        let Behind { subscription, mut done } = subscriber;
         while self.led(group.id()).is_some() {
             let held = turn.budget().reserve(BYTES_MAX).await;
             let Some(to) = self.portion(group, held, subscription, done).await else {
@@ -123,11 +115,7 @@ impl Delivery {
             Some((found, messages, topic.done()))
         });
         let (found, messages, end) = found?;
-        let audience = self
-            .audiences
-            .resolve(group, &topic, &self.endpoint, found)
-            .await
-            .ok()?;
+        let audience = self.audiences.resolve(group, &topic, &self.endpoint, found).await.ok()?;
         let mut messages = group.read_payloads(messages).await.ok()?;
         held.keep(bytes_of(&messages));
         // Later messages are left to the rounds.

@@ -71,11 +71,9 @@ impl Delivery {
         }
         let delivered =
             tokio::time::timeout(timeout, self.deliver_signed(topic, to, messages)).await;
-        delivered
-            .unwrap_or(Err(RouteError::Unavailable(topic.group)))
-            .inspect_err(|_| {
-                self.totals.subscriptions.failed(&to.id.0, 0, NOT_TAKEN);
-            })
+        delivered.unwrap_or(Err(RouteError::Unavailable(topic.group))).inspect_err(|_| {
+            self.totals.subscriptions.failed(&to.id.0, 0, NOT_TAKEN);
+        })
     }
 
     async fn deliver_signed(
@@ -148,10 +146,7 @@ impl Delivery {
         let fits = |message: &&&Message| message.fits(&queue.view, to.raw);
         let (taken, dead): (Vec<&Message>, Vec<&Message>) = messages.iter().partition(fits);
         let accept = |messages| to.accept(topic.group, false, messages);
-        let incoming = taken
-            .iter()
-            .map(|message| message.incoming(topic, to, &queue))
-            .collect();
+        let incoming = taken.iter().map(|message| message.incoming(topic, to, &queue)).collect();
         self.hand_over(&queue.view, &to.spreads, accept, incoming).await?;
         self.note_delivered(topic, to, &taken);
         Ok((dead, "rejected by the queue"))
@@ -161,8 +156,7 @@ impl Delivery {
         self.log(topic, to, messages, true);
         let delivered = messages.len() as u64;
         self.totals.subscriptions.delivered(&to.id.0, delivered);
-        self.totals
-            .count(&topic.key, |totals| totals.delivered += delivered);
+        self.totals.count(&topic.key, |totals| totals.delivered += delivered);
     }
 
     async fn queue(

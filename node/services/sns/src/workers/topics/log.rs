@@ -22,9 +22,7 @@ impl Delivery {
             Some(_) => (topic.stream_log, "delivery stream"),
             None => (topic.log, "queue"),
         };
-        let logged = messages
-            .iter()
-            .filter(|message| log.has(message.id(), is_success));
+        let logged = messages.iter().filter(|message| log.has(message.id(), is_success));
         for message in logged {
             let time = |millis| Timestamp::from_millis(millis).unwrap_or_default();
             status_log::write(&DeliveryStatus {

@@ -68,10 +68,7 @@ impl Message {
     /// Returns a copy with `text` as the body for all subscribers. If `own` is set, the text
     /// remains specific to that key.
     pub(super) fn with_text(&self, own: Option<&'static str>, text: Vec<u8>) -> Message {
-        let message = LogMessage {
-            body: text.into(),
-            ..self.message.clone()
-        };
+        let message = LogMessage { body: text.into(), ..self.message.clone() };
         let mut changed = Message::new(message, self.encryption.clone());
         let text = String::from_utf8_lossy(&changed.message.body).into_owned();
         changed.fields.bodies = own.map(|key| (key.to_owned(), text)).into_iter().collect();
@@ -86,8 +83,7 @@ impl Message {
 
     /// The body in queues with raw delivery. A topic accepts characters that a queue does not.
     fn raw(&self) -> &Bytes {
-        self.raw
-            .get_or_init(|| sanitize(self.text_for(Protocol::Sqs.as_str())))
+        self.raw.get_or_init(|| sanitize(self.text_for(Protocol::Sqs.as_str())))
     }
 
     /// The message id.
@@ -149,9 +145,7 @@ impl Message {
             message: std::str::from_utf8(&text).unwrap_or_default(),
             ..self.notification(topic, false)
         };
-        notification
-            .envelope(None)
-            .line_for_subscriber(&to.unsubscribe_url)
+        notification.envelope(None).line_for_subscriber(&to.unsubscribe_url)
     }
 
     /// Formats the message for the topic's delivery queue. Each subscription is a message group, so
@@ -231,10 +225,7 @@ impl Message {
 pub(crate) fn attributes_of(encoded: &Bytes) -> (Vec<MessageAttribute>, Attributes) {
     let mut attributes = Attributes::decode(encoded.clone()).unwrap_or_default();
     let own = std::mem::take(&mut attributes.message).into_iter();
-    let own = own.map(|a| MessageAttribute {
-        name: a.name,
-        data_type: a.data_type,
-        value: a.value,
-    });
+    let own =
+        own.map(|a| MessageAttribute { name: a.name, data_type: a.data_type, value: a.value });
     (own.collect(), attributes)
 }

@@ -86,8 +86,6 @@ impl Delivery {
 
 /// The bytes that messages count against a worker's budget.
 fn bytes_of(messages: &[LogMessage]) -> usize {
-    let sizes = messages
-        .iter()
-        .map(|message| message.body.len() + message.fields.len());
+    let sizes = messages.iter().map(|message| message.body.len() + message.fields.len());
     sizes.sum()
 }

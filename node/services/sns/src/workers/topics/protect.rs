@@ -52,13 +52,7 @@ impl Message {
         text_key: &'static str,
     ) -> Result<Form, JoinError> {
         let own = Some(text_key).filter(|key| self.has_text_for(key));
-        let form = self
-            .forms
-            .0
-            .lock()
-            .entry((rules.clone(), own))
-            .or_default()
-            .clone();
+        let form = self.forms.0.lock().entry((rules.clone(), own)).or_default().clone();
         let judge = async || {
             let (rules, text) = (rules.clone(), self.text_for(text_key));
             let bytes = text.len();
@@ -111,14 +105,11 @@ impl Delivery {
             let form = message.form(protection, &rules, to.text_key).await;
             forms.push(form.map_err(|_| RouteError::Unavailable(topic.group))?);
         }
-        let allowed = messages
-            .iter()
-            .zip(&forms)
-            .filter_map(|(message, form)| match form {
-                Form::Whole => Some(*message),
-                Form::Changed(message) => Some(message.as_ref()),
-                Form::Denied => None,
-            });
+        let allowed = messages.iter().zip(&forms).filter_map(|(message, form)| match form {
+            Form::Whole => Some(*message),
+            Form::Changed(message) => Some(message.as_ref()),
+            Form::Denied => None,
+        });
         let allowed: Vec<&Message> = allowed.collect();
         if !allowed.is_empty() {
             self.deliver_all(topic, to, &allowed, timeout).await?;

@@ -143,11 +143,8 @@ impl Delivery {
         let Some(round) = round else {
             return Some(false);
         };
-        let audience = self
-            .audiences
-            .resolve(group, &topic, &self.endpoint, round.found)
-            .await
-            .ok()?;
+        let audience =
+            self.audiences.resolve(group, &topic, &self.endpoint, round.found).await.ok()?;
         let messages = group.read_payloads(round.messages).await.ok()?;
         held.keep(bytes_of(&messages));
         let is_awaited =
@@ -180,16 +177,9 @@ impl Delivery {
         let back = back.map(|number| (*number, to));
         let subscribers = late.iter().map(|number| (*number, round.done)).chain(back);
         let subscribers = subscribers.map(|(subscription, done)| Behind { subscription, done });
-        let advance = Advance {
-            round: round.number,
-            to,
-            subscribers: subscribers.collect(),
-            grown,
-        };
-        self.internal
-            .topic(group.id(), TopicOp::Advance(advance))
-            .await
-            .ok()?;
+        let advance =
+            Advance { round: round.number, to, subscribers: subscribers.collect(), grown };
+        self.internal.topic(group.id(), TopicOp::Advance(advance)).await.ok()?;
         for (reason, count) in filtered {
             self.totals.filtered(&sender.key, reason, count);
         }

@@ -64,10 +64,7 @@ impl Delivery {
         let Some(version) = topic.signature else {
             return Ok(());
         };
-        anyhow::ensure!(
-            self.signing.has_key(KEY_TIMEOUT).await,
-            "the cluster has no key yet"
-        );
+        anyhow::ensure!(self.signing.has_key(KEY_TIMEOUT).await, "the cluster has no key yet");
         let unsigned = messages.iter().filter(|message| !message.is_signed());
         let signed = unsigned.map(|message| {
             let signature = self.signing.sign(version, message.string_to_sign(topic));

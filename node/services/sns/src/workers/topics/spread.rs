@@ -18,17 +18,12 @@ impl Delivery {
         let standard = to.queue.as_ref().filter(|queue| !queue.name.ends_with(".fifo"));
         let key = standard.or(to.stream.as_ref().map(|stream| &stream.key))?;
         let last_partition =
-            self.internal
-                .catalog
-                .read(|c| match c.resource(key)?.partitions[..] {
-                    [_, .., last] => Some(last),
-                    _ => None,
-                })?;
+            self.internal.catalog.read(|c| match c.resource(key)?.partitions[..] {
+                [_, .., last] => Some(last),
+                _ => None,
+            })?;
         let known = to.spreads.last().map_or(0, |spread| spread.last_partition);
-        (last_partition > known).then_some(Grown {
-            subscription: to.number,
-            last_partition,
-        })
+        (last_partition > known).then_some(Grown { subscription: to.number, last_partition })
     }
 }
 
@@ -43,10 +38,7 @@ pub(super) fn place(
     let Some(spread) = spreads.iter().rfind(|spread| spread.after < sequence) else {
         return Some(0);
     };
-    match partitions
-        .iter()
-        .position(|group| *group == spread.last_partition)
-    {
+    match partitions.iter().position(|group| *group == spread.last_partition) {
         Some(last) => Some((sequence / RUN % (last as u64 + 1)) as usize),
         // The spread belongs to an earlier queue with the same name.
         None => was_deleted(GroupId(spread.last_partition)).then_some(0),
@@ -59,16 +51,11 @@ mod tests {
 
     /// The places of the first eight runs, as a node with these partitions sees them.
     fn places(partitions: &[u64], deleted_up_to: u64) -> String {
-        let spreads =
-            [(2 * RUN - 1, 11), (4 * RUN - 1, 21)].map(|(after, last_partition)| Spread {
-                after,
-                last_partition,
-            });
+        let spreads = [(2 * RUN - 1, 11), (4 * RUN - 1, 21)]
+            .map(|(after, last_partition)| Spread { after, last_partition });
         let was_deleted = |group: GroupId| group.0 <= deleted_up_to;
         let places = (0..8).map(|run| place(&spreads, run * RUN, partitions, was_deleted));
-        places
-            .map(|place| place.map_or("?".to_owned(), |place| place.to_string()))
-            .collect()
+        places.map(|place| place.map_or("?".to_owned(), |place| place.to_string())).collect()
     }
 
     #[test]

@@ -61,11 +61,7 @@ impl Delivery {
             }
             let place = spread::place(&to.spreads, number, &partitions, was_deleted);
             let share = shares.entry(place.ok_or_else(unavailable)?).or_default();
-            share.push(Numbered {
-                number,
-                body,
-                trace: String::new(),
-            });
+            share.push(Numbered { number, body, trace: String::new() });
             taken.push(*message);
         }
         let mut outcome = self.put_records(topic, to, stream, &shares).await;

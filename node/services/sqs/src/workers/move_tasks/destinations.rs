@@ -48,10 +48,7 @@ fn of_message(
     } else {
         target.partition(sequence)
     };
-    Ok(Moved {
-        sequence,
-        target: partition.group.0,
-    })
+    Ok(Moved { sequence, target: partition.group.0 })
 }
 
 /// The source queue of a dead letter.

@@ -37,8 +37,7 @@ impl Pace {
     pub(super) async fn after(&mut self, messages: usize) {
         if let Some(rate) = self.rate {
             let share = messages as f64 / rate;
-            self.limiter
-                .charge(Instant::now(), Duration::from_secs_f64(share));
+            self.limiter.charge(Instant::now(), Duration::from_secs_f64(share));
             self.limiter.wait().await;
         }
     }

@@ -69,10 +69,7 @@ impl MoveTaskRunner {
             }
             let mut applied = group.replica().applied();
             applied.mark_unchanged();
-            match self
-                .step(&group, &task, turn.budget(), &mut pace, &mut reported)
-                .await
-            {
+            match self.step(&group, &task, turn.budget(), &mut pace, &mut reported).await {
                 Ok(Next::Step) => {}
                 Ok(Next::Wait) => {
                     // Check again even if nothing has changed.
@@ -125,8 +122,7 @@ impl MoveTaskRunner {
             None
         };
         if let Some(reason) = failure {
-            self.report(group, task, &progress, Some((false, reason)), reported)
-                .await?;
+            self.report(group, task, &progress, Some((false, reason)), reported).await?;
         }
         let is_over = !goes_on || failure.is_some() || !progress.some_left;
         let closed = progress.closed || (is_over && planted(Bug::MoveUnclosed));
@@ -182,11 +178,7 @@ impl MoveTaskRunner {
         messages: Vec<Moved>,
         close: bool,
     ) -> Result<(), RouteError> {
-        let command = Move {
-            task: task.number,
-            messages,
-            close,
-        };
+        let command = Move { task: task.number, messages, close };
         self.internal.queue(group.id(), QueueOp::Move(command)).await
     }
 
@@ -216,10 +208,7 @@ impl MoveTaskRunner {
             failure: failure.to_owned(),
         };
         self.internal.catalog(CatalogOp::ReportMoveTask(report)).await?;
-        *reported = Reported {
-            at: Some(Instant::now()),
-            moved: Some(progress.moved),
-        };
+        *reported = Reported { at: Some(Instant::now()), moved: Some(progress.moved) };
         Ok(())
     }
 }

@@ -64,12 +64,7 @@ impl Resources {
             let used = self.totals.used(key, quota);
             if let Some(limit) = op.limit(quota).filter(|limit| more > 0 && used + more > *limit) {
                 return Err(CatalogRejection {
-                    exceeded: Some(QuotaExceeded {
-                        quota: quota.into(),
-                        limit,
-                        used,
-                        more,
-                    }),
+                    exceeded: Some(QuotaExceeded { quota: quota.into(), limit, used, more }),
                     ..rejection(RejectionReason::OverQuota, &key.name)
                 });
             }
@@ -83,9 +78,7 @@ impl Resources {
             let distinct = BTreeSet::from_iter(transaction.written().flatten());
             return distinct.into_iter().cloned().collect();
         }
-        let companion = op
-            .resource()
-            .and_then(|key| self.with_rules(key).1.dependent(key));
+        let companion = op.resource().and_then(|key| self.with_rules(key).1.dependent(key));
         op.resource().cloned().into_iter().chain(companion).collect()
     }
 
@@ -158,16 +151,11 @@ pub(super) fn bounded_bytes(record: &ResourceRecord) -> usize {
     let maps = maps.map(|(name, value)| name.len() + value.len() + 4);
     let consumers = record.stream.iter().flat_map(|stream| &stream.consumers);
     let others = consumers.map(Message::encoded_len);
-    maps.chain(others)
-        .chain(record.key.as_ref().map(Message::encoded_len))
-        .sum()
+    maps.chain(others).chain(record.key.as_ref().map(Message::encoded_len)).sum()
 }
 
 fn memory_bytes(record: &ResourceRecord) -> u64 {
-    let of_stream = record
-        .stream
-        .as_ref()
-        .map_or(0, |s| s.shards.len() + s.consumers.len());
+    let of_stream = record.stream.as_ref().map_or(0, |s| s.shards.len() + s.consumers.len());
     let parts = record.attributes.len() + record.tags.len() + of_stream;
     RECORD_OVERHEAD_BYTES + record.encoded_len() as u64 + parts as u64 * PART_OVERHEAD_BYTES
 }

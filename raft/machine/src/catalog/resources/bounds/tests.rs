@@ -26,11 +26,8 @@ fn is_too_large(catalog: &mut Machine, op: CatalogOp) -> bool {
 
 fn catalog(level: u32) -> Machine {
     let mut catalog = Machine::new(MachineKind::Catalog);
-    let node = NodeRecord {
-        node_id: 1,
-        version: "0.9.0+level.9".to_owned(),
-        ..NodeRecord::default()
-    };
+    let node =
+        NodeRecord { node_id: 1, version: "0.9.0+level.9".to_owned(), ..NodeRecord::default() };
     is_too_large(&mut catalog, CatalogOp::RegisterNode(node));
     is_too_large(&mut catalog, CatalogOp::RaiseLevel(RaiseLevel { to: level }));
     catalog
@@ -65,22 +62,12 @@ fn no_operation_grows_a_record_beyond_the_bound() {
         assert!(is_too_large(catalog, create(&key, 11)));
         assert!(!is_too_large(catalog, create(&key, 6)));
         let before = catalog.as_catalog().unwrap().resource(&key).unwrap().clone();
-        let tag = TagResource {
-            key: Some(key.clone()),
-            tags: tenths("tag", 6),
-            tags_max: 50,
-        };
-        let consumer = ConsumerRecord {
-            tags: tenths("tag", 6),
-            ..ConsumerRecord::default()
-        };
+        let tag = TagResource { key: Some(key.clone()), tags: tenths("tag", 6), tags_max: 50 };
+        let consumer = ConsumerRecord { tags: tenths("tag", 6), ..ConsumerRecord::default() };
         let consumers = SetStream {
             key: Some(key.clone()),
             version: before.version,
-            stream: Some(StreamRecord {
-                consumers: vec![consumer],
-                ..StreamRecord::default()
-            }),
+            stream: Some(StreamRecord { consumers: vec![consumer], ..StreamRecord::default() }),
             ..SetStream::default()
         };
         assert!(is_too_large(catalog, set(&key, "Second", 6)));

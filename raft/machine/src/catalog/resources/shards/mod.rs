@@ -98,10 +98,7 @@ impl Resources {
 
     pub(in crate::catalog) fn shard_row(&self, key: &ResourceKey, number: u32) -> Option<ShardRow> {
         let shard = self.records.get(key)?.stream.as_ref()?.shard(number)?;
-        Some(ShardRow {
-            stream: Some(key.clone()),
-            shard: Some(shard.clone()),
-        })
+        Some(ShardRow { stream: Some(key.clone()), shard: Some(shard.clone()) })
     }
 
     /// The names of the shards' rows from `first` on. Their table is the last one.
@@ -128,10 +125,7 @@ impl Resources {
     pub(in crate::catalog) fn load_shards(&mut self, rows: Vec<ShardRow>) -> Result<(), LoadError> {
         let mut by_stream: BTreeMap<ResourceKey, Vec<ShardRecord>> = BTreeMap::new();
         for row in rows {
-            by_stream
-                .entry(row.stream.unwrap_or_default())
-                .or_default()
-                .extend(row.shard);
+            by_stream.entry(row.stream.unwrap_or_default()).or_default().extend(row.shard);
         }
         let keys: Vec<ResourceKey> = by_stream.keys().cloned().collect();
         self.count(&keys, u64::saturating_sub);

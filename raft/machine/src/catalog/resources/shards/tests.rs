@@ -21,20 +21,15 @@ fn key() -> ResourceKey {
 
 impl Fixture {
     fn new(level: u32, shards: u32) -> Fixture {
-        let mut fixture = Fixture {
-            catalog: Machine::new(MachineKind::Catalog),
-            rows: BTreeMap::new(),
-        };
+        let mut fixture =
+            Fixture { catalog: Machine::new(MachineKind::Catalog), rows: BTreeMap::new() };
         fixture.apply(CatalogOp::RegisterNode(NodeRecord {
             node_id: 1,
             version: "0.9.0+level.17".to_owned(),
             ..NodeRecord::default()
         }));
         fixture.apply(CatalogOp::RaiseLevel(RaiseLevel { to: level }));
-        let shard = |number| ShardRecord {
-            number,
-            ..ShardRecord::default()
-        };
+        let shard = |number| ShardRecord { number, ..ShardRecord::default() };
         fixture.apply(CatalogOp::CreateResource(CreateResource {
             key: Some(key()),
             stream: Some(StreamRecord {
@@ -75,9 +70,7 @@ impl Fixture {
     fn split_all(&mut self) -> bool {
         self.change(|shards| {
             let count = shards.len() as u32;
-            shards
-                .iter_mut()
-                .for_each(|shard| shard.set_phase(ShardPhase::Closing));
+            shards.iter_mut().for_each(|shard| shard.set_phase(ShardPhase::Closing));
             shards.extend((0..2 * count).map(|child| ShardRecord {
                 number: count + child,
                 parents: vec![child / 2],
@@ -100,8 +93,7 @@ impl Fixture {
         let delta = self.catalog.take_delta();
         let bytes = delta.puts.iter().map(|row| row.value.encode().len()).sum();
         self.rows.retain(|key, _| !delta.deletes.contains(key));
-        self.rows
-            .extend(delta.puts.into_iter().map(|row| (row.key, row.value.encode())));
+        self.rows.extend(delta.puts.into_iter().map(|row| (row.key, row.value.encode())));
         let (mut cursor, mut scanned) = (self.catalog.scan(), Vec::new());
         while !cursor.is_done() {
             let rows = self.catalog.next_rows(&mut cursor, 500);
@@ -111,10 +103,7 @@ impl Fixture {
         assert_eq!(scanned, Vec::from_iter(self.rows.clone()));
         let loaded = Machine::load(MachineKind::Catalog, scanned).unwrap();
         let [before, after] = [&self.catalog, &loaded].map(|machine| {
-            (
-                machine.as_catalog().unwrap().resource(&key()),
-                machine.memory_bytes(),
-            )
+            (machine.as_catalog().unwrap().resource(&key()), machine.memory_bytes())
         });
         assert_eq!(before, after);
         self.catalog = loaded;
@@ -170,10 +159,8 @@ fn groups_are_found_among_intermediate_shards() {
             group: (has_group >> index & 1) * (index + 1),
             ..ShardRecord::default()
         };
-        let stream = StreamRecord {
-            shards: (0..8).map(shard).collect(),
-            ..StreamRecord::default()
-        };
+        let stream =
+            StreamRecord { shards: (0..8).map(shard).collect(), ..StreamRecord::default() };
         for group in 1..10 {
             let expected = stream.shards.iter().find(|shard| shard.group == group);
             assert_eq!(stream.shard_of_group(group), expected);

@@ -100,7 +100,9 @@ pub(super) struct Failure {
 /// The result of one attempt at a batch. A `state` is the window's new state.
 pub(super) enum Attempt {
     /// The function processed the batch, or the failure destination has it.
-    Settled { state: Option<String> },
+    Settled {
+        state: Option<String>,
+    },
     Failed {
         failure: Failure,
         state: Option<String>,
@@ -183,28 +185,19 @@ impl Round {
         self.is_full = self.bytes >= bytes_max || self.room() == 0;
         if period > 0 && self.end.window.is_none() {
             let start_ms = entry.arrived_ms.max(self.end.windows_end_ms) / period * period;
-            self.end.window = Some(Window {
-                start_ms,
-                end_ms: start_ms + period,
-                state: "{}".to_owned(),
-            });
+            self.end.window =
+                Some(Window { start_ms, end_ms: start_ms + period, state: "{}".to_owned() });
         }
         true
     }
 
     /// When the round starts even if no more records come.
     pub(super) fn due_ms(&self) -> Option<u64> {
-        let window = self
-            .end
-            .window
-            .as_ref()
-            .map(|window| match window.is_too_large() {
-                true => 0,
-                false => window.end_ms + WINDOW_GRACE_MS,
-            });
-        let batch = self
-            .oldest()
-            .map(|oldest| oldest.arrived_ms + self.rules.batching_ms);
+        let window = self.end.window.as_ref().map(|window| match window.is_too_large() {
+            true => 0,
+            false => window.end_ms + WINDOW_GRACE_MS,
+        });
+        let batch = self.oldest().map(|oldest| oldest.arrived_ms + self.rules.batching_ms);
         window.into_iter().chain(batch).min()
     }
 
@@ -243,11 +236,7 @@ impl Round {
     /// Gives up the records that are too old, or that the shard no longer keeps.
     pub(super) fn expire(&mut self, now_ms: u64, is_kept: impl Fn(&Entry) -> bool) {
         let limit_ms = self.rules.age_ms_max.map_or(0, |age| now_ms.saturating_sub(age));
-        let is_window_old = self
-            .end
-            .window
-            .as_ref()
-            .is_some_and(|open| open.end_ms < limit_ms);
+        let is_window_old = self.end.window.as_ref().is_some_and(|open| open.end_ms < limit_ms);
         for lane in &mut self.lanes {
             let Some(batch) = lane.front().filter(|batch| batch.condition.is_none()) else {
                 continue;
@@ -336,12 +325,6 @@ pub(super) enum Reached {
 fn split(lane: &mut VecDeque<Batch>, count: usize) {
     let entries = lane[0].entries.split_off(count);
     if !entries.is_empty() {
-        lane.insert(
-            1,
-            Batch {
-                entries,
-                ..lane[0].clone()
-            },
-        );
+        lane.insert(1, Batch { entries, ..lane[0].clone() });
     }
 }

@@ -76,10 +76,7 @@ async fn change_visibility(
     receipts: impl Iterator<Item = Receipt>,
     visibility_ms: u64,
 ) -> bool {
-    let entries = receipts.map(|receipt| VisibilityEntry {
-        receipt: Some(receipt),
-        visibility_ms,
-    });
+    let entries = receipts.map(|receipt| VisibilityEntry { receipt: Some(receipt), visibility_ms });
     let entries = entries.collect();
     let change = QueueOp::ChangeVisibility(ChangeVisibility { entries });
     propose(group, change).await.is_some()
@@ -115,10 +112,7 @@ pub(super) async fn settle(group: &Group, settled: Vec<Settled>) {
 }
 
 async fn propose(group: &Group, op: QueueOp) -> Option<QueueAnswer> {
-    let command = QueueCommand {
-        invocation: Bytes::new(),
-        op: Some(op),
-    };
+    let command = QueueCommand { invocation: Bytes::new(), op: Some(op) };
     let reply = group.propose(command.encode_to_vec().into());
     let reply = tokio::time::timeout(COMMIT_TIMEOUT, reply).await.ok()?;
     reply.ok()?.into_message::<QueueReply>()?.answer

@@ -7,10 +7,7 @@ use super::*;
 const IN_FLIGHT_MAX: usize = 120_000;
 
 fn later(message: &Delivered) -> Settled {
-    Settled::Later(VisibilityEntry {
-        receipt: message.receipt,
-        visibility_ms: 20_000,
-    })
+    Settled::Later(VisibilityEntry { receipt: message.receipt, visibility_ms: 20_000 })
 }
 
 fn visible(group: &Group) -> u64 {
@@ -32,11 +29,7 @@ async fn a_new_leader_frees_what_the_last_one_was_sending() {
     let again = receive(&group, RECEIVE_MAX, Vec::new()).await;
     let again: Vec<_> = again.into_iter().map(|message| message.message_id).collect();
     assert_eq!(again.len(), 3);
-    assert!(
-        taken[2..]
-            .iter()
-            .all(|message| again.contains(&message.message_id))
-    );
+    assert!(taken[2..].iter().all(|message| again.contains(&message.message_id)));
     // The one that failed has had its pause.
     clock.set(21_000);
     assert_eq!(visible(&group), 1);

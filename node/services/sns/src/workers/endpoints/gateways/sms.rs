@@ -39,11 +39,7 @@ struct Request<'a> {
 impl Gateways {
     pub(super) async fn send_text(&self, text: &Text, message: &[u8]) -> Sent {
         let reject = |reason: &str| Sent::new(Outcome::Rejected, reason.to_owned());
-        match text
-            .phones
-            .may_get(&self.internal, &text.number, &text.settings)
-            .await
-        {
+        match text.phones.may_get(&self.internal, &text.number, &text.settings).await {
             Ok(None) => {}
             Ok(Some(reason)) => return reject(reason),
             Err(error) => return Sent::new(Outcome::Retry, error.to_string()),

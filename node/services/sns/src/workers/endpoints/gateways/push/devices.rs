@@ -67,10 +67,7 @@ impl Gateways {
         if now.as_ref() != Some(device) {
             return;
         }
-        let off = Device {
-            enabled: false,
-            ..device.clone()
-        };
+        let off = Device { enabled: false, ..device.clone() };
         let put = PutItem {
             key: item.key,
             alias: key(&off.token),

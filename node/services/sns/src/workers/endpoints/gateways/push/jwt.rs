@@ -30,14 +30,9 @@ pub(super) fn rs256(claims: &impl Serialize, key: &str) -> anyhow::Result<String
     let key = key.map_err(|error| anyhow::anyhow!("the key is not usable: {error}"))?;
     let text = unsigned("RS256", None, claims)?;
     let mut signature = vec![0; key.public().modulus_len()];
-    key.sign(
-        &RSA_PKCS1_SHA256,
-        &SystemRandom::new(),
-        text.as_bytes(),
-        &mut signature,
-    )
-    .ok()
-    .context("signing failed")?;
+    key.sign(&RSA_PKCS1_SHA256, &SystemRandom::new(), text.as_bytes(), &mut signature)
+        .ok()
+        .context("signing failed")?;
     Ok(signed(text, &signature))
 }
 

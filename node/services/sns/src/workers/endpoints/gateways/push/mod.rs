@@ -90,10 +90,7 @@ impl Pushes {
         if let Some((_, client)) = known.get(&sender.key).filter(|(of, _)| *of == version) {
             return client.clone();
         }
-        let identity = Identity {
-            certificate: certificate.to_owned(),
-            key: key.to_owned(),
-        };
+        let identity = Identity { certificate: certificate.to_owned(), key: key.to_owned() };
         let client = Arc::new(Client::http2(self.net.clone(), Some(identity)));
         known.insert(sender.key.clone(), (version, client.clone()));
         client
@@ -104,8 +101,7 @@ impl Gateways {
     pub(super) async fn push(&self, push: &Push, text: &Bytes) -> Sent {
         let reject = |reason: &str| Sent::new(Outcome::Rejected, reason.to_owned());
         let catalog = &self.internal.catalog;
-        self.pushes
-            .sweep(|key| catalog.read(|c| c.resource(key).is_some()));
+        self.pushes.sweep(|key| catalog.read(|c| c.resource(key).is_some()));
         let key = application_key(&push.device.application);
         let Some(view) = self.internal.catalog.resource_here::<PlatformApplication>(&key) else {
             return reject("the platform application does not exist");
@@ -133,11 +129,7 @@ impl Gateways {
         if ttl.is_some_and(|ttl| ttl > 0 && ttl < age_seconds) {
             return reject("the notification's time to live has expired");
         }
-        let sender = Sender {
-            view: &view,
-            credentials,
-            key,
-        };
+        let sender = Sender { view: &view, credentials, key };
         let outcome = match sender.credentials {
             Credentials::ServiceAccount { project_id, .. } => {
                 self.to_google(&sender, project_id, &device.token, &message).await
@@ -209,9 +201,8 @@ impl Gateways {
     async fn bearer(&self, sender: &Sender<'_>) -> anyhow::Result<HeaderMap> {
         let (version, now) = (sender.view.record.version, self.now());
         let tokens = &self.pushes.tokens;
-        let token = tokens
-            .get(&sender.key, version, sender.credentials, &self.subscribers, now)
-            .await?;
+        let token =
+            tokens.get(&sender.key, version, sender.credentials, &self.subscribers, now).await?;
         let mut bearer = HeaderValue::from_str(&format!("Bearer {token}"))
             .context("the access token is malformed")?;
         bearer.set_sensitive(true);
@@ -267,14 +258,8 @@ mod tests {
             })
         };
         assert!(is_old(StatusCode::UNAUTHORIZED, ""));
-        assert!(is_old(
-            StatusCode::FORBIDDEN,
-            r#"{"reason":"ExpiredProviderToken"}"#
-        ));
-        assert!(!is_old(
-            StatusCode::FORBIDDEN,
-            r#"{"reason":"InvalidProviderToken"}"#
-        ));
+        assert!(is_old(StatusCode::FORBIDDEN, r#"{"reason":"ExpiredProviderToken"}"#));
+        assert!(!is_old(StatusCode::FORBIDDEN, r#"{"reason":"InvalidProviderToken"}"#));
         assert!(!is_old(StatusCode::FORBIDDEN, "SENDER_ID_MISMATCH"));
     }
 }

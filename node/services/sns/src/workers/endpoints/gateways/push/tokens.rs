@@ -67,11 +67,7 @@ impl Tokens {
         }
         let (text, span) = make(credentials, client, now).await?;
         let until = after(Instant::now(), span);
-        let new = Token {
-            version,
-            text: text.clone(),
-            until,
-        };
+        let new = Token { version, text: text.clone(), until };
         *token = Some(new);
         Ok(text)
     }
@@ -93,21 +89,11 @@ async fn make(
     now: Timestamp,
 ) -> anyhow::Result<(String, Duration)> {
     match credentials {
-        Credentials::ServiceAccount {
-            client_email,
-            private_key,
-            token_uri,
-            ..
-        } => {
+        Credentials::ServiceAccount { client_email, private_key, token_uri, .. } => {
             let claims = fcm::claims(client_email, token_uri, now);
             exchange(client, token_uri, &jwt::rs256(&claims, private_key)?).await
         }
-        Credentials::SigningKey {
-            key,
-            key_id,
-            team_id,
-            ..
-        } => {
+        Credentials::SigningKey { key, key_id, team_id, .. } => {
             let token = jwt::es256(&apns::claims(team_id, now), key, key_id)?;
             Ok((token, PROVIDER_TOKEN_SPAN))
         }
@@ -143,10 +129,8 @@ mod tests {
 
     #[test]
     fn tokens_of_deleted_applications_are_dropped() {
-        let [kept, deleted] = ["kept", "deleted"].map(|name| ResourceKey {
-            name: name.to_owned(),
-            ..ResourceKey::default()
-        });
+        let [kept, deleted] = ["kept", "deleted"]
+            .map(|name| ResourceKey { name: name.to_owned(), ..ResourceKey::default() });
         let places = [kept.clone(), deleted].map(|key| (key, Place::default()));
         let tokens = Tokens(Mutex::new(places.into()));
         tokens.retain(|key| *key == kept);
