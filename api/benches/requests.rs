@@ -1,5 +1,5 @@
-//! What a request costs before and after the engine: `cargo bench -p api`. `deploy/benchmarks.md`
-//! keeps the results.
+//! What a request costs before and after the engine: `cargo bench -p api`.
+//! `deploy/docs/benchmarks.md` keeps the results.
 
 #![allow(clippy::unwrap_used)]
 

@@ -4,7 +4,7 @@
 #     docker compose -f deploy/compose/cluster.yaml up --wait
 #
 # The nodes have no certificates, so every container on their network has full control of them.
-# For production, see ../clusters.md and ../certificates.md.
+# For production, see ../docs/clusters.md and ../docs/certificates.md.
 name: millrace-cluster
 
 x-node: &node

@@ -1,4 +1,4 @@
-# Millrace for a laptop or a CI job. See ../dev.md.
+# Millrace for a laptop or a CI job. See ../docs/dev.md.
 #
 #     docker compose -f deploy/compose/dev.yaml up --wait
 #

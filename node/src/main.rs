@@ -70,7 +70,7 @@ fn block_on(
 
 /// Half of the processors, because the log and the kernel's network stack need the rest. With three
 /// nodes on two processors, a second worker cost 22 to 31 % more CPU per send
-/// (`deploy/benchmarks.md`).
+/// (`deploy/docs/benchmarks.md`).
 fn worker_threads() -> usize {
     std::thread::available_parallelism().map_or(1, |n| n.get().div_ceil(2))
 }

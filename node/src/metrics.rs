@@ -1,4 +1,4 @@
-//! The metrics of all crates, and their document for operators, `deploy/metrics.md`.
+//! The metrics of all crates, and their document for operators, `deploy/docs/metrics.md`.
 
 use std::fmt::Write;
 
@@ -147,14 +147,14 @@ mod tests {
 
     #[test]
     fn the_document_says_what_is_declared() {
-        let (path, now) = (deploy("metrics.md"), table());
+        let (path, now) = (deploy("docs/metrics.md"), table());
         if std::env::var_os("MILLRACE_REWRITE").is_some() {
             fs::write(&path, &now).unwrap();
         }
         let written = fs::read_to_string(&path).unwrap_or_default();
         assert!(
             written == now,
-            "deploy/metrics.md is out of date: run this test with MILLRACE_REWRITE=1"
+            "deploy/docs/metrics.md is out of date: run this test with MILLRACE_REWRITE=1"
         );
     }
 

@@ -1,5 +1,5 @@
-//! What the steps of a write cost the engine: `cargo bench -p raft`. `deploy/benchmarks.md` keeps
-//! the results.
+//! What the steps of a write cost the engine: `cargo bench -p raft`. `deploy/docs/benchmarks.md`
+//! keeps the results.
 
 #![allow(clippy::unwrap_used)]
 

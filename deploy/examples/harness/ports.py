@@ -1,7 +1,7 @@
 """Loopback ports that stay ours for the length of a run, also while no process listens on them.
 
 They lie below the kernel's range for outgoing connections, where the port of a node that is down could become somebody's
-source port. A locked file for each block keeps other runs away, and the tests in node/e2e, which do the same.
+source port. A locked file for each block keeps other runs away, and the tests in node/tests, which do the same.
 """
 
 import fcntl

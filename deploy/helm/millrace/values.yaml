@@ -73,7 +73,7 @@ http:
   privateEndpoints: false
   corsOrigins: ["*"]
 
-# Backups to a bucket, by a CronJob. See deploy/backup.md.
+# Backups to a bucket, by a CronJob. See deploy/docs/backup.md.
 backup:
   # Such as "0 3 * * *".
   schedule: ""

@@ -1,5 +1,5 @@
 //! Replicas compare their states, in several slices. That one which differs is found is shown with
-//! real nodes, in `node/e2e/tests/recovery/verify.rs`.
+//! real nodes, in `node/tests/cluster/recovery/verify.rs`.
 
 use std::sync::Arc;
 use std::time::Duration;

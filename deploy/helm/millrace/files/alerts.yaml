@@ -1,5 +1,5 @@
 # Alert rules for Millrace. Page on `critical`; review `warning` during working hours. Each rule has a `runbook`.
-# The rules use only Millrace's own metrics (deploy/metrics.md), so they do not depend on job names. If several
+# The rules use only Millrace's own metrics (deploy/docs/metrics.md), so they do not depend on job names. If several
 # clusters share a Prometheus, add the label that identifies the cluster to each `sum`, `max` and `count`.
 # .ci/alerts tests the rules with alerts-test.yaml.
 groups:
@@ -33,7 +33,7 @@ groups:
         annotations:
           summary: "the certificate of {{ $labels.instance }} expires within 14 days"
           description: After it expires, other nodes reject this node's new connections, and it drops out of the cluster.
-          runbook: Replace the files in its `--peer-tls-dir`, as described in `deploy/certificates.md`. No restart is needed.
+          runbook: Replace the files in its `--peer-tls-dir`, as described in `deploy/docs/certificates.md`. No restart is needed.
 
       - alert: MillraceApiCertificateExpires
         expr: millrace_api_certificate_expiry_seconds - time() < 14 * 86400
@@ -43,7 +43,7 @@ groups:
         annotations:
           summary: the API certificate of {{ $labels.instance }} expires within 14 days
           description: After it expires, clients that verify certificates cannot connect over HTTPS.
-          runbook: Replace the files in its `--api-tls-dir`, as described in `deploy/certificates.md`. No restart is needed.
+          runbook: Replace the files in its `--api-tls-dir`, as described in `deploy/docs/certificates.md`. No restart is needed.
 
       - alert: MillraceNodeMissing
         expr: max(millrace_catalog_nodes) > count(millrace_build_info)
@@ -63,7 +63,7 @@ groups:
         annotations:
           summary: "{{ $value }} groups have no leader"
           description: An election takes about a second, so a group with no leader for a minute has lost its majority. Its queue (or the catalog, for group 0) cannot serve requests.
-          runbook: "`curl NODE:4568/metrics/groups | grep 'raft_group_leader{.*} 0$'` lists the groups, and `millrace status` lists the missing nodes. Bring back enough nodes for a majority. If they are permanently lost, follow `deploy/recovery.md`."
+          runbook: "`curl NODE:4568/metrics/groups | grep 'raft_group_leader{.*} 0$'` lists the groups, and `millrace status` lists the missing nodes. Bring back enough nodes for a majority. If they are permanently lost, follow `deploy/docs/recovery.md`."
 
       - alert: MillraceGroupOneFailureFromStopping
         expr: sum(millrace_raft_groups_critical) > 0
@@ -93,7 +93,7 @@ groups:
         annotations:
           summary: replica moves of {{ $value }} groups are stuck
           description: A drain, a node replacement or a rebalance cannot change the membership of these groups. Other moves continue.
-          runbook: "`millrace cluster status` lists the groups and what each is waiting for. A group without a leader has lost its majority, so bring back its nodes. If they are permanently lost, follow `deploy/recovery.md`."
+          runbook: "`millrace cluster status` lists the groups and what each is waiting for. A group without a leader has lost its majority, so bring back its nodes. If they are permanently lost, follow `deploy/docs/recovery.md`."
 
       - alert: MillraceReplicaNotOpen
         expr: millrace_raft_groups_not_open > 0
@@ -431,7 +431,7 @@ groups:
         annotations:
           summary: "Replicas on {{ $labels.instance }} cannot catch up, because its disk has no room"
           description: Their groups have one current copy fewer. The metric gives the bytes that these replicas lack.
-          runbook: The node's log names the groups (search for "cannot catch up"). Enlarge the disk, or shorten a retention. The node then continues automatically. See deploy/storage.md.
+          runbook: The node's log names the groups (search for "cannot catch up"). Enlarge the disk, or shorten a retention. The node then continues automatically. See deploy/docs/storage.md.
 
       - alert: MillraceReplicasDiverge
         expr: millrace_replicas_diverged > 0

@@ -4,7 +4,7 @@
 {{- fail "flink.namespace must not be the release's: the runner could read the nodes' secrets" }}
 {{- end }}
 {{- if and (empty $flink.secret) (eq (include "millrace.access" . | fromJson).mode "enforce") }}
-{{- fail "the Flink runner needs credentials: set flink.secret, as deploy/analytics.md describes" }}
+{{- fail "the Flink runner needs credentials: set flink.secret, as deploy/docs/analytics.md describes" }}
 {{- end }}
 {{- if eq (empty $flink.claim) (empty $flink.s3.url) }}
 {{- fail "Flink needs one place for checkpoints: set flink.claim or flink.s3.url" }}

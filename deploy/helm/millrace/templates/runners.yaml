@@ -4,7 +4,7 @@
 {{- $name := include "millrace.fullname" . }}
 {{- $grace := dig "graceSeconds" 60 $runners }}
 {{- if and (empty $runners.secret) (eq (include "millrace.access" . | fromJson).mode "enforce") }}
-{{- fail "runners need credentials: set runners.secret, as deploy/functions.md describes" }}
+{{- fail "runners need credentials: set runners.secret, as deploy/docs/functions.md describes" }}
 {{- end }}
 apiVersion: apps/v1
 kind: Deployment

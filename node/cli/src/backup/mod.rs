@@ -1,4 +1,4 @@
-//! `millrace backup` and `millrace restore`. `deploy/backup.md` says what they promise.
+//! `millrace backup` and `millrace restore`. `deploy/docs/backup.md` says what they promise.
 //!
 //! `take.rs` decides which groups to copy and when, and `copy.rs` copies one. `restore.rs` writes
 //! them to a new cluster. `nodes.rs` calls the nodes. `repository.rs` has the format of backups,

@@ -2,7 +2,7 @@
 //! planner and the group leaders carry them out (`placement`).
 //!
 //! Operators may call everything. Nodes may only make the calls that they forward to each other.
-//! See `deploy/certificates.md`.
+//! See `deploy/docs/certificates.md`.
 
 use std::sync::Arc;
 use std::time::Duration;

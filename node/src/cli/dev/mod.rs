@@ -1,4 +1,4 @@
-//! `millrace dev`: a whole cluster in one process, for laptops and CI. See `deploy/dev.md`.
+//! `millrace dev`: a whole cluster in one process, for laptops and CI. See `deploy/docs/dev.md`.
 //!
 //! The API ports belong to `dev` and not to its nodes. So connections survive a reset.
 

@@ -1,4 +1,4 @@
-//! Fills an empty catalog with the resources of a backup (`deploy/backup.md`).
+//! Fills an empty catalog with the resources of a backup (`deploy/docs/backup.md`).
 //!
 //! Groups keep their ids, because other groups and clients refer to them. So the catalog must never
 //! have had a group. Its counter of ids rises only when all records are there. Until then, a node

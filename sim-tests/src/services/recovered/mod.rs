@@ -1,4 +1,4 @@
-//! Topics that an operator recovers while they have subscribers (`deploy/recovery.md`).
+//! Topics that an operator recovers while they have subscribers (`deploy/docs/recovery.md`).
 //!
 //! A recovery loses acknowledged messages and repeats others, which the rules of SNS and SQS
 //! forbid. So these calls have a service name of their own, and only `rule.rs` judges them.

@@ -1,7 +1,7 @@
 //! Two streams with 365 days of retention live for 600 days, with their old blocks in a bucket.
 //! It runs only on request, and alone, because it sets the clocks forward.
 //!
-//! The rules' source is `deploy/storage.md`. Those about reads are in `stream.rs`.
+//! The rules' source is `deploy/docs/storage.md`. Those about reads are in `stream.rs`.
 
 use std::cell::Cell;
 use std::time::Duration;

@@ -43,7 +43,7 @@ pub enum IdentityError {
     /// A master key was given for a directory that was created without one.
     #[error(
         "data directory {0} is not encrypted, and only an empty one can get a master key: start \
-         without --master-key-file, or replace the node as deploy/encryption.md describes. \
+         without --master-key-file, or replace the node as deploy/docs/encryption.md describes. \
          Nothing was changed"
     )]
     NotEncrypted(PathBuf),

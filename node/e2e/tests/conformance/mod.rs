@@ -1,6 +1,0 @@
-//! Everyday calls of the AWS SDK for Rust, against one shared cluster. `node/clients` has the full
-//! conformance suites.
-
-mod kinesis;
-mod sns;
-mod sqs;

@@ -1,0 +1,75 @@
+//! Runs Lambda functions as processes. A runner is a client of the public API, and has no state
+//! that must survive it. It is not a sandbox: see `deploy/docs/threat-model.md`.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::Context;
+use api_lambda::runner::COORDINATORS;
+use futures::future::{BoxFuture, join, join_all};
+use raft::env::Env;
+use tokio::time::{sleep, timeout};
+use tokio_util::sync::CancellationToken;
+
+mod client;
+mod code;
+mod config;
+pub mod directory;
+pub mod failover;
+mod failure;
+mod host;
+mod memory;
+mod output;
+mod polling;
+mod pool;
+mod process;
+mod runtime_api;
+mod runtimes;
+mod unzip;
+
+pub use config::{Config, Flags};
+
+/// Runs functions until `stop`, and then until their invocations end or the grace period does.
+///
+/// # Errors
+/// If the configuration is invalid, or the temporary directory cannot be used.
+pub fn run(
+    config: Config,
+    env: Env,
+    stop: CancellationToken,
+) -> BoxFuture<'static, anyhow::Result<()>> {
+    Box::pin(async move {
+        protect_credentials()?;
+        let grace = Duration::from_secs(config.flags.grace_seconds.into());
+        let host = Arc::new(host::Host::open(config, env).await?);
+        let pool = Arc::new(pool::Pool::new(host.clone()));
+        let polling = polling::Polling::new(host.clone(), pool.clone(), stop.clone());
+        let serve = async {
+            join_all((0..COORDINATORS).map(|coordinator| polling.serve(coordinator))).await;
+            let all_logs_sent = host.log_budget.acquire_many(host::LOG_BUDGET_BYTES);
+            let _ = timeout(failover::CALL_TIMEOUT, all_logs_sent).await;
+        };
+        let grace_ended = async {
+            stop.cancelled().await;
+            sleep(grace).await;
+        };
+        tokio::select! {
+            biased;
+            () = grace_ended => {}
+            () = serve => {}
+            _ = join(pool.keep_evicting(), host.runtimes.keep_searching()) => {}
+        }
+        Ok(())
+    })
+}
+
+/// Hides this process's memory and environment from other processes of the same user.
+///
+/// # Errors
+/// If the kernel refuses.
+pub fn protect_credentials() -> anyhow::Result<()> {
+    #[cfg(target_os = "linux")]
+    rustix::process::set_dumpable_behavior(rustix::process::DumpableBehavior::NotDumpable)
+        .context("cannot protect the runner's credentials")?;
+    Ok(())
+}

@@ -1,0 +1,34 @@
+//! Real clusters of the built binary on loopback, with nothing mocked. `node/tests/README.md` says
+//! how to run and write these tests.
+//!
+//! They are one test binary, so that the SDKs are linked once and all tests share the harness's
+//! limit on load. Each module is one subject.
+
+#![allow(clippy::unwrap_used, reason = "a panic is how a test reports")]
+
+mod access_commands;
+mod backlog;
+mod bench;
+mod clocks;
+mod command_line;
+mod conformance;
+mod container;
+mod counter;
+mod dead_letters;
+mod dev;
+mod elastic;
+mod endpoints;
+mod events;
+mod failover;
+mod front;
+mod growth;
+mod in_flight;
+mod kms;
+mod levels;
+mod living;
+mod metrics;
+mod parked;
+mod recovery;
+mod resources;
+mod streams;
+mod tls;

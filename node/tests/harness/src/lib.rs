@@ -1,0 +1,37 @@
+//! Clusters of real processes, for the tests in `node/tests` and `node/tests/clients`.
+//!
+//! [`Cluster`] starts, kills and restarts nodes. [`Balancer`] stands in front of them as a load
+//! balancer would. [`client()`] makes SDK clients, and [`raw()`] sends what no SDK would. Nothing
+//! here knows what a test wants to show.
+
+#![allow(clippy::unwrap_used, reason = "a panic is how a test reports")]
+
+mod balancer;
+mod certificates;
+mod client;
+mod cluster;
+mod dev;
+mod hands;
+mod load;
+pub mod poll;
+mod ports;
+mod process;
+mod raw;
+pub mod root;
+mod shared;
+mod status;
+pub mod streams;
+mod target;
+mod tls_proxy;
+
+pub use balancer::Balancer;
+pub use certificates::{Authority, certs, run};
+pub use client::{client, client_within};
+pub use cluster::Cluster;
+pub use dev::Dev;
+pub use load::Load;
+pub use ports::Ports;
+pub use process::{INSECURE, Release, millrace_command};
+pub use raw::{Answer, raw, send_raw};
+pub use shared::SharedCluster;
+pub use tls_proxy::TlsProxy;
