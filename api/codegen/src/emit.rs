@@ -16,7 +16,7 @@ const RESERVED: &str = "Box Deserialize Done Operation Option Result Serialize S
 const HEADER: &str = "\
 //! Do not edit: change `operations.toml`, and run `cargo run -p api-codegen`.
 
-#![allow(missing_docs, unreachable_pub, unused, clippy::all, reason = \"generated\")]
+#![allow(unreachable_pub, unused, clippy::all, reason = \"generated\")]
 
 use api_wire::protocol;
 use api_wire::validation::{self, enumeration};

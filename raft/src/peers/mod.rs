@@ -29,7 +29,7 @@ pub mod snapshot;
 mod throttle;
 
 /// The generated messages of `peer.proto`.
-#[allow(missing_docs, clippy::all, unreachable_pub)]
+#[allow(clippy::all, unreachable_pub)]
 pub mod pb {
     tonic::include_proto!("millrace.peer.v1");
 }

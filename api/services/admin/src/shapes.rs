@@ -7,7 +7,6 @@ macro_rules! structures {
     })*) => {$(
         #[derive(Clone, Debug, Default, PartialEq, serde::Serialize, serde::Deserialize)]
         #[serde(rename_all = "PascalCase")]
-        #[allow(missing_docs, reason = "the README describes the members")]
         $(#[$meta])*
         pub struct $name {$(
             $(#[$doc])*
@@ -27,7 +26,6 @@ macro_rules! enumerations {
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
         #[derive(serde::Serialize, serde::Deserialize)]
         #[serde(rename_all = "kebab-case")]
-        #[allow(missing_docs, reason = "the README describes the values")]
         pub enum $name {
             #[default]
             $first,

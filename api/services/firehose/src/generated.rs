@@ -1,7 +1,7 @@
 //! The wire types of `firehose-2015-08-04`, generated from its model.
 //! Do not edit: change `operations.toml`, and run `cargo run -p api-codegen`.
 
-#![allow(missing_docs, unreachable_pub, unused, clippy::all, reason = "generated")]
+#![allow(unreachable_pub, unused, clippy::all, reason = "generated")]
 
 use api_wire::protocol;
 use api_wire::validation::{self, enumeration};

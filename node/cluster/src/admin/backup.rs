@@ -199,7 +199,7 @@ fn unavailable(error: impl ToString) -> Status {
 }
 
 /// The protocol, and the manifest of a backup (`proto/backup.proto`).
-#[allow(missing_docs, unreachable_pub, clippy::all)] // It is documented where it is declared.
+#[allow(unreachable_pub, clippy::all)] // It is documented where it is declared.
 pub mod pb {
     tonic::include_proto!("millrace.backup.v1");
 }

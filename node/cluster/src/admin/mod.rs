@@ -129,7 +129,7 @@ async fn node_status(
 }
 
 /// The admin protocol (`proto/admin.proto`).
-#[allow(missing_docs, unreachable_pub, clippy::all)] // It is documented where it is declared.
+#[allow(unreachable_pub, clippy::all)] // It is documented where it is declared.
 pub mod pb {
     tonic::include_proto!("millrace.admin.v1");
 }

@@ -7,7 +7,6 @@ static CRC_64: crc::Crc<u64, crc::Table<16>> =
     crc::Crc::<u64, crc::Table<16>>::new(&crc::CRC_64_NVME);
 
 /// A checksum in progress.
-#[expect(missing_docs, reason = "each variant is named for its algorithm")]
 pub enum Digest {
     Crc32(crc32fast::Hasher),
     Crc32c(u32),

@@ -4,7 +4,6 @@ use std::borrow::Cow;
 
 pub use ids::*;
 
-#[expect(missing_docs, reason = "RFC 9559 describes each element under this name")]
 mod ids {
     pub const EBML: u32 = 0x1A45_DFA3;
     pub const DOC_TYPE: u32 = 0x4282;

@@ -21,7 +21,6 @@ pub struct Track {
 
 /// The format of a track's frames.
 #[derive(Clone, Copy, Debug)]
-#[expect(missing_docs, reason = "the names say it all")]
 pub enum TrackKind {
     Video { width: u32, height: u32 },
     Audio { sample_rate: u32, channels: u16 },

@@ -57,7 +57,6 @@ pub struct Summary {
 
 /// Why the input is rejected. Fragments that have ended stay valid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[expect(missing_docs, reason = "the messages describe the variants")]
 pub enum SplitError {
     #[error("invalid Matroska: {0}")]
     Invalid(&'static str),
