@@ -21,7 +21,7 @@ mod node;
 mod parked;
 mod protocols;
 mod proxy;
-#[cfg(feature = "planted-bugs")]
+#[cfg(debug_assertions)]
 mod quarantine;
 mod quiet;
 mod reads;

@@ -143,7 +143,7 @@ async fn a_lease_does_not_outlast_the_epoch_that_followers_gave_it_in() {
 }
 
 /// The test above can see it.
-#[cfg(feature = "planted-bugs")]
+#[cfg(debug_assertions)]
 #[tokio::test(start_paused = true)]
 async fn a_leader_that_ignores_epochs_is_found_out() {
     use raft::planted::{Bug, plant};

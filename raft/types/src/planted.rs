@@ -1,7 +1,12 @@
 //! Deliberate bugs, which prove that the simulation would find real ones.
 //!
-//! Each is one `if planted(..)` at the place where the bug could occur. Only tests enable the
-//! feature `planted-bugs`. Without it `planted` is a constant, and the bugs are compiled out.
+//! Each is one `if planted(..)` at the place where the bug could occur. They exist only where
+//! this crate has debug assertions: in the profiles `dev` and `sim`. In `release`, `planted` is a
+//! constant, and the bugs are compiled out. A Cargo feature would make the tests build every crate
+//! a second time.
+
+use std::cell::Cell;
+use std::sync::OnceLock;
 
 /// A bug that can be planted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -209,74 +214,49 @@ pub const BUGS: &[Bug] = &[
     Bug::LiveObjectDeleted,
 ];
 
-#[cfg(feature = "planted-bugs")]
-mod switch {
-    use std::cell::Cell;
-    use std::sync::OnceLock;
+/// Whether this build has the bugs. Without them, the functions below have no effect.
+pub const AVAILABLE: bool = cfg!(debug_assertions);
 
-    use super::Bug;
+/// The environment variable that plants [`Bug::PoisonPanics`] in a whole process.
+const OF_PROCESS: &str = "MILLRACE_POISON_PANICS";
 
-    /// The environment variable that plants [`Bug::PoisonPanics`] in a whole process.
-    const OF_PROCESS: &str = "MILLRACE_POISON_PANICS";
-
-    thread_local! {
-        static PLANTED: Cell<Option<Bug>> = const { Cell::new(None) };
-        static DRAWN: Cell<u64> = const { Cell::new(0) };
-        static TINY_BLOCKS: Cell<bool> = const { Cell::new(false) };
-    }
-
-    /// Makes the shards on this thread seal tiny blocks, so that a short simulation has hundreds.
-    pub fn set_tiny_blocks(are_tiny: bool) {
-        TINY_BLOCKS.set(are_tiny);
-    }
-
-    /// The size of a shard's full block on this thread.
-    pub fn block_bytes(usual: u64) -> u64 {
-        if TINY_BLOCKS.get() { 2 << 10 } else { usual }
-    }
-
-    /// Plants a bug on this thread, or clears it.
-    pub fn plant(bug: Option<Bug>) {
-        PLANTED.set(bug);
-        DRAWN.set(0);
-    }
-
-    /// Whether this bug is planted on this thread, or in this process.
-    pub fn planted(bug: Bug) -> bool {
-        PLANTED.get() == Some(bug) || (bug == Bug::PoisonPanics && is_in_process())
-    }
-
-    /// Whether the environment plants it: for tests of the real binary.
-    fn is_in_process() -> bool {
-        static PLANTED: OnceLock<bool> = OnceLock::new();
-        *PLANTED.get_or_init(|| std::env::var_os(OF_PROCESS).is_some())
-    }
-
-    /// Returns a new number at each call, which no correct machine may use.
-    pub fn draw() -> u64 {
-        DRAWN.set(DRAWN.get() + 1);
-        DRAWN.get()
-    }
+thread_local! {
+    static PLANTED: Cell<Option<Bug>> = const { Cell::new(None) };
+    static DRAWN: Cell<u64> = const { Cell::new(0) };
+    static TINY_BLOCKS: Cell<bool> = const { Cell::new(false) };
 }
 
-#[cfg(feature = "planted-bugs")]
-pub use switch::{block_bytes, draw, plant, planted, set_tiny_blocks};
+/// Makes the shards on this thread seal tiny blocks, so that a short simulation has hundreds.
+pub fn set_tiny_blocks(are_tiny: bool) {
+    TINY_BLOCKS.set(are_tiny);
+}
 
-/// Always false without the feature `planted-bugs`.
-#[cfg(not(feature = "planted-bugs"))]
+/// The size of a shard's full block on this thread.
 #[inline(always)]
-pub const fn planted(_: Bug) -> bool {
-    false
+pub fn block_bytes(usual: u64) -> u64 {
+    if AVAILABLE && TINY_BLOCKS.get() { 2 << 10 } else { usual }
 }
 
-/// Always 0 without the feature `planted-bugs`.
-#[cfg(not(feature = "planted-bugs"))]
-pub const fn draw() -> u64 {
-    0
+/// Plants a bug on this thread, or clears it.
+pub fn plant(bug: Option<Bug>) {
+    PLANTED.set(bug);
+    DRAWN.set(0);
 }
 
-/// Always `usual` without the feature `planted-bugs`.
-#[cfg(not(feature = "planted-bugs"))]
-pub const fn block_bytes(usual: u64) -> u64 {
-    usual
+/// Whether this bug is planted on this thread, or in this process.
+#[inline(always)]
+pub fn planted(bug: Bug) -> bool {
+    AVAILABLE && (PLANTED.get() == Some(bug) || (bug == Bug::PoisonPanics && is_in_process()))
+}
+
+/// Whether the environment plants it: for tests of the real binary.
+fn is_in_process() -> bool {
+    static PLANTED: OnceLock<bool> = OnceLock::new();
+    *PLANTED.get_or_init(|| std::env::var_os(OF_PROCESS).is_some())
+}
+
+/// Returns a new number at each call, which no correct machine may use.
+pub fn draw() -> u64 {
+    DRAWN.set(DRAWN.get() + 1);
+    DRAWN.get()
 }
