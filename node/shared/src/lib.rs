@@ -1,0 +1,1 @@
+//! The parts that several services use. This crate depends on no service.
