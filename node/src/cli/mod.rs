@@ -8,6 +8,7 @@ use api_wire::endpoint::Endpoint;
 use clap::{Args, Parser, Subcommand};
 use node_cli::telemetry::LogFormat;
 use node_core::config::errors::ConfigErrors;
+use raft::group::Timing;
 
 use crate::cli::server::Server;
 
@@ -140,6 +141,13 @@ pub struct Dev {
     /// can connect can then run code as you.
     #[arg(long, env = "MILLRACE_RUNNER", conflicts_with = "no_runner")]
     pub runner: bool,
+    /// Minimum election timeout, in milliseconds [default: 300].
+    #[arg(long, env = "MILLRACE_ELECTION_MIN_MS")]
+    pub election_min_ms: Option<u64>,
+    /// Maximum election timeout, in milliseconds. Raise both if an overloaded machine causes
+    /// elections [default: 600].
+    #[arg(long, env = "MILLRACE_ELECTION_MAX_MS")]
+    pub election_max_ms: Option<u64>,
     /// Access control.
     #[command(flatten)]
     pub access: access::AccessFlags,
@@ -169,6 +177,29 @@ pub struct Dev {
     pub quotas: quotas::QuotaFlags,
 }
 
+fn timing(
+    heartbeat_ms: Option<u64>,
+    election_min_ms: Option<u64>,
+    election_max_ms: Option<u64>,
+    wrong: &mut ConfigErrors,
+) -> Timing {
+    let defaults = Timing::default();
+    let timing = Timing {
+        heartbeat_ms: heartbeat_ms.unwrap_or(defaults.heartbeat_ms),
+        election_min_ms: election_min_ms.unwrap_or(defaults.election_min_ms),
+        election_max_ms: election_max_ms.unwrap_or(defaults.election_max_ms),
+    };
+    let rises = timing.heartbeat_ms < timing.election_min_ms
+        && timing.election_min_ms < timing.election_max_ms;
+    wrong.ensure(rises, || {
+        "--heartbeat-ms, --election-min-ms and --election-max-ms must be in increasing order"
+            .to_owned()
+    });
+    wrong.at_least("--heartbeat-ms", timing.heartbeat_ms, 1);
+    wrong.within("--election-max-ms", timing.election_max_ms, 1..=60_000);
+    timing
+}
+
 fn listen_address(text: &str) -> Result<(IpAddr, Option<u16>), &'static str> {
     let with_port = text.parse().map(|address: SocketAddr| (address.ip(), Some(address.port())));
     with_port
@@ -179,6 +210,10 @@ fn listen_address(text: &str) -> Result<(IpAddr, Option<u16>), &'static str> {
 impl Dev {
     fn port(&self) -> u16 {
         self.listen.1.or(self.port).unwrap_or(4566)
+    }
+
+    fn timing(&self, wrong: &mut ConfigErrors) -> Timing {
+        timing(None, self.election_min_ms, self.election_max_ms, wrong)
     }
 
     /// Validates the flags.
@@ -198,6 +233,7 @@ impl Dev {
                 format!("{name} is for servers: unset it, or run `millrace server`")
             });
         }
+        self.timing(wrong);
         self.oidc.checked(wrong);
         self.s3.checked(wrong);
         self.scaling.checked(wrong);

@@ -19,7 +19,6 @@ use node_sts::StsConfig;
 use raft::env::Env;
 use raft::env::encryption::MasterKeys;
 use raft::env::tls::ServerTls;
-use raft::group::Timing;
 use raft::groups::ScrubOptions;
 use raft::peers::snapshot::SnapshotOptions;
 use raft::store::BlobOptions;
@@ -135,7 +134,7 @@ impl Setup {
             await_restore: false,
             keeps_journal: true,
             park_after: PARK_AFTER,
-            timing: Timing::default(),
+            timing: self.dev.timing(&mut ConfigErrors::default()),
             wal: WalOptions {
                 segment_bytes: SEGMENT_BYTES,
                 live_segments_budget: LIVE_SEGMENTS,

@@ -15,7 +15,6 @@ use node_core::config::{
 use node_kinesis::config::{KinesisConfig, ShardScaling};
 use node_sns::config::{Signatures, SnsConfig};
 use node_sts::StsConfig;
-use raft::group::Timing;
 use raft::groups::ScrubOptions;
 use raft::peers::snapshot::SnapshotOptions;
 use raft::store::BlobOptions;
@@ -62,7 +61,12 @@ impl Server {
         let partitions = partitions(&self, wrong);
         let replace_after = replace_after(&self, wrong);
         let park_after = park_after(&self, wrong);
-        let timing = timing(&self, wrong);
+        let timing = crate::cli::timing(
+            self.heartbeat_ms,
+            self.election_min_ms,
+            self.election_max_ms,
+            wrong,
+        );
         let (disk_high_percent, disk_low_percent) = disk_percents(&self, wrong);
         let public_url = public_url(&self, wrong);
         let api_tls = api_tls(&self, wrong);
@@ -215,24 +219,6 @@ fn park_after(given: &Server, wrong: &mut ConfigErrors) -> Duration {
 fn replace_after(given: &Server, wrong: &mut ConfigErrors) -> Duration {
     let seconds = given.replace_after_seconds.unwrap_or(REPLACE_AFTER.as_secs());
     Duration::from_secs(wrong.within("--replace-after-seconds", seconds, 1..=YEAR_SECONDS))
-}
-
-fn timing(given: &Server, wrong: &mut ConfigErrors) -> Timing {
-    let usual = Timing::default();
-    let timing = Timing {
-        heartbeat_ms: given.heartbeat_ms.unwrap_or(usual.heartbeat_ms),
-        election_min_ms: given.election_min_ms.unwrap_or(usual.election_min_ms),
-        election_max_ms: given.election_max_ms.unwrap_or(usual.election_max_ms),
-    };
-    let rises = timing.heartbeat_ms < timing.election_min_ms
-        && timing.election_min_ms < timing.election_max_ms;
-    wrong.ensure(rises, || {
-        "--heartbeat-ms, --election-min-ms and --election-max-ms must be in increasing order"
-            .to_owned()
-    });
-    wrong.at_least("--heartbeat-ms", timing.heartbeat_ms, 1);
-    wrong.within("--election-max-ms", timing.election_max_ms, 1..=60_000);
-    timing
 }
 
 /// The disk watermarks. Sends are rejected above the first, and accepted again below the second.
