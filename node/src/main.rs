@@ -6,8 +6,8 @@ use std::sync::Arc;
 use anyhow::Context;
 use clap::{CommandFactory, FromArgMatches};
 use node::cli::{Cli, Command};
-use node_cli::stop_on_signal;
 use node_cli::telemetry::watchdog::Reporter;
+use node_client::stop_on_signal;
 use node_core::config::Limits;
 use node_core::config::errors::ConfigErrors;
 use raft::env::Env;
@@ -46,7 +46,7 @@ fn main() -> ExitCode {
     let descriptors = raise_descriptor_limit();
     match block_on(&runtime, execute(cli.command, wrong, descriptors, watchdog)) {
         Ok(()) => ExitCode::SUCCESS,
-        Err(error) => ExitCode::from(node_cli::report(&error)),
+        Err(error) => ExitCode::from(node_client::report(&error)),
     }
 }
 

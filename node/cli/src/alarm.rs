@@ -2,11 +2,12 @@
 
 use api_wire::timestamp::utc;
 use clap::Subcommand;
+use node_client::api::CLOUDWATCH;
+use node_client::text;
 use raft::env::Env;
 use serde_json::{Value, json};
 
 use crate::access::{Shared, items};
-use crate::client::{CLOUDWATCH, text};
 use crate::manage::{ALARM, Create, Delete};
 
 /// The subcommands of `alarm`.

@@ -2,12 +2,12 @@
 
 use clap::Subcommand;
 use http::Request;
+use node_client::elements;
+use node_client::exit::Exit;
 use raft::env::Env;
 use serde_json::json;
 
 use crate::access::Shared;
-use crate::client::elements;
-use crate::exit::Exit;
 use crate::manage::Delete;
 use crate::print::fields;
 

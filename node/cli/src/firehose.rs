@@ -4,11 +4,12 @@ use api_wire::timestamp::utc;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use clap::Subcommand;
 use indicatif::HumanBytes;
+use node_client::api::FIREHOSE;
+use node_client::{Connection, text};
 use raft::env::Env;
 use serde_json::{Value, json};
 
 use crate::access::{Shared, items};
-use crate::client::{Connection, FIREHOSE, text};
 use crate::manage::{Create, DELIVERY_STREAM, Delete};
 
 /// The subcommands of `firehose`.

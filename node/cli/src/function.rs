@@ -10,12 +10,12 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use bytes::Bytes;
 use clap::Subcommand;
 use http::Request;
+use node_client::{Connection, text};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use raft::env::Env;
 use serde_json::{Value, json};
 
 use crate::access::{Shared, items};
-use crate::client::{Connection, text};
 use crate::logs::{Logs, printable};
 use crate::manage::{Create, Delete};
 use crate::print::fields;

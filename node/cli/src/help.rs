@@ -11,7 +11,7 @@ const FIRST_STEPS: usize = 4;
 /// Adds examples to the help of every command, and the exit codes to that of `root`.
 pub fn with_examples(root: Command) -> Command {
     let first = section(examples("").take(FIRST_STEPS));
-    root.after_help(format!("{first}\n\n{}", crate::exit::HELP))
+    root.after_help(format!("{first}\n\n{}", node_client::exit::HELP))
         .mut_subcommands(|command| add_examples("", command))
 }
 

@@ -2,11 +2,12 @@
 
 use anyhow::Context;
 use clap::Subcommand;
+use node_client::api::KMS;
+use node_client::{Connection, text};
 use raft::env::Env;
 use serde_json::{Value, json};
 
 use crate::access::Shared;
-use crate::client::{Connection, KMS, text};
 use crate::manage::Delete;
 use crate::print::fields;
 

@@ -1,14 +1,13 @@
 //! The commands of `millrace` that run no node: clients, operators' tools and Kubernetes hooks.
-//! The process's logs and signals are set up here, too. Of the services, it uses only S3's client.
+//! The process's logs are set up here, too. Of the services, it uses only S3's client.
 
 use clap::{Args, Subcommand, ValueEnum};
 use futures::future::LocalBoxFuture;
+use node_client::{Target, stop_on_signal};
 use raft::env::Env;
-use tokio::signal::unix::{SignalKind, signal};
-use tokio_util::sync::CancellationToken;
 
 #[macro_use]
-pub mod print;
+mod print;
 
 pub mod access;
 pub mod alarm;
@@ -17,9 +16,7 @@ pub mod backup;
 pub mod bench;
 pub mod bucket;
 pub mod certs;
-pub mod client;
 pub mod cluster;
-mod exit;
 pub mod firehose;
 pub mod function;
 pub mod health;
@@ -32,8 +29,6 @@ mod map;
 mod operator_tls;
 mod parse;
 mod peek;
-pub mod process_group;
-mod progress;
 pub mod queue;
 pub mod resources;
 pub mod scaling;
@@ -46,10 +41,7 @@ pub mod video;
 pub mod workers;
 
 use cluster::command::Cluster;
-use exit::Exit;
-pub use exit::usage;
 pub use kubernetes::find_zone;
-pub use parse::time as parse_time;
 
 /// A command that runs no node.
 #[derive(Subcommand, Debug)]
@@ -117,7 +109,7 @@ pub enum Command {
     /// Create and update the resources that a TOML file declares. Deletes nothing.
     Apply(resources::Apply),
     /// Print the account's resources in one region as a file for `apply`.
-    Export(client::Target),
+    Export(Target),
     /// Measure a cluster's throughput and latency.
     Bench(bench::Flags),
     /// Create certificates for nodes, operators and the AWS API.
@@ -160,7 +152,7 @@ pub enum Output {
 /// Runs a command. The future is boxed so that commands are compiled in this crate.
 ///
 /// # Errors
-/// If the command fails. [`report`] has the exit code for the error.
+/// If the command fails. [`node_client::report`] has the exit code for the error.
 pub fn run(command: Command, env: Env) -> LocalBoxFuture<'static, anyhow::Result<()>> {
     Box::pin(async move {
         match command {
@@ -198,44 +190,4 @@ pub fn run(command: Command, env: Env) -> LocalBoxFuture<'static, anyhow::Result
             Command::Kubernetes(command) => kubernetes::run(&env, &command).await,
         }
     })
-}
-
-/// Prints a command's error and the next step, and returns the exit code.
-pub fn report(error: &anyhow::Error) -> u8 {
-    eprintln!("millrace: {error:#}");
-    let response = error.downcast_ref::<client::ServiceError>();
-    let exit = client::exit(error);
-    let advice = response.and_then(|it| it.advice());
-    let advice = advice.as_deref().or(match exit {
-        Exit::Denied => Some("check your keys with `millrace whoami`, and your rights with `millrace policy explain`"),
-        Exit::Unreachable if response.is_some() => Some("check the cluster with `millrace status`"),
-        Exit::Unreachable => Some("set --endpoint or AWS_ENDPOINT_URL, or start `millrace dev`"),
-        _ => response.map(|_| "add --help for the command's options and an example"),
-    });
-    if let Some(advice) = advice {
-        eprintln!("next: {advice}");
-    }
-    exit as u8
-}
-
-/// Cancelled at the first SIGINT or SIGTERM.
-///
-/// # Errors
-/// If the signals cannot be handled.
-pub fn stop_on_signal() -> anyhow::Result<CancellationToken> {
-    let stop = CancellationToken::new();
-    let (mut interrupt, mut terminate) =
-        (signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?);
-    let stopping = stop.clone();
-    tokio::spawn(async move {
-        tokio::select! {
-            // Both signals have the same effect.
-            biased;
-            _ = interrupt.recv() => {}
-            _ = terminate.recv() => {}
-        }
-        tracing::info!("stopping");
-        stopping.cancel();
-    });
-    Ok(stop)
 }

@@ -4,11 +4,12 @@ use std::time::Duration;
 
 use api_wire::timestamp::utc;
 use clap::Args;
+use node_client::api::LOGS;
+use node_client::{Connection, is_not_found, text};
 use raft::env::Env;
 use serde_json::Value;
 
 use crate::access::{Shared, items};
-use crate::client::{Connection, LOGS, is_not_found, text};
 
 /// `--follow` misses an event that arrives this much later than a newer one.
 const LATE_MS: u64 = 30_000;

@@ -4,12 +4,14 @@ use std::io::IsTerminal;
 
 use anyhow::{Context, ensure};
 use clap::Args;
+use node_client::api::{self, Api};
+use node_client::exit::Exit;
+use node_client::{Connection, is_not_found};
 use serde_json::{Value, json};
 
 use crate::access::Shared;
-use crate::client::{self, Api, Connection, is_not_found};
-use crate::exit::Exit;
 use crate::{parse, print};
+use node_client::{self};
 
 /// An operation, and its input for a resource's identifier.
 type Call = (&'static str, fn(Value) -> Value);
@@ -30,7 +32,7 @@ pub(crate) struct Kind {
 pub(crate) const QUEUE: Kind = Kind {
     noun: "queue",
     command: "queue",
-    api: client::SQS,
+    api: api::SQS,
     create: ("CreateQueue", "QueueName"),
     describe: ("GetQueueAttributes", |id| json!({ "QueueUrl": id, "AttributeNames": ["All"] })),
     description: &["/Attributes"],
@@ -39,7 +41,7 @@ pub(crate) const QUEUE: Kind = Kind {
 pub(crate) const TOPIC: Kind = Kind {
     noun: "topic",
     command: "topic",
-    api: client::SNS,
+    api: api::SNS,
     create: ("CreateTopic", "Name"),
     describe: ("GetTopicAttributes", |id| json!({ "TopicArn": id })),
     description: &["/Attributes"],
@@ -48,7 +50,7 @@ pub(crate) const TOPIC: Kind = Kind {
 pub(crate) const STREAM: Kind = Kind {
     noun: "stream",
     command: "stream",
-    api: client::KINESIS,
+    api: api::KINESIS,
     create: ("CreateStream", "StreamName"),
     describe: ("DescribeStreamSummary", |id| json!({ "StreamARN": id })),
     description: &["/StreamDescriptionSummary"],
@@ -57,7 +59,7 @@ pub(crate) const STREAM: Kind = Kind {
 pub(crate) const VIDEO_STREAM: Kind = Kind {
     noun: "video stream",
     command: "video",
-    api: client::VIDEO,
+    api: api::VIDEO,
     create: ("CreateStream", "StreamName"),
     describe: ("DescribeStream", |id| json!({ "StreamARN": id })),
     description: &["/StreamInfo"],
@@ -66,7 +68,7 @@ pub(crate) const VIDEO_STREAM: Kind = Kind {
 pub(crate) const DELIVERY_STREAM: Kind = Kind {
     noun: "delivery stream",
     command: "firehose",
-    api: client::FIREHOSE,
+    api: api::FIREHOSE,
     create: ("CreateDeliveryStream", "DeliveryStreamName"),
     describe: ("DescribeDeliveryStream", |id| json!({ "DeliveryStreamName": id })),
     description: &["/DeliveryStreamDescription"],
@@ -75,7 +77,7 @@ pub(crate) const DELIVERY_STREAM: Kind = Kind {
 pub(crate) const ALARM: Kind = Kind {
     noun: "alarm",
     command: "alarm",
-    api: client::CLOUDWATCH,
+    api: api::CLOUDWATCH,
     create: ("PutMetricAlarm", "AlarmName"),
     describe: (
         "DescribeAlarms",
@@ -87,7 +89,7 @@ pub(crate) const ALARM: Kind = Kind {
 pub(crate) const SCALING_GROUP: Kind = Kind {
     noun: "group",
     command: "scaling",
-    api: client::AUTOSCALING,
+    api: api::AUTOSCALING,
     create: ("CreateAutoScalingGroup", "AutoScalingGroupName"),
     describe: ("DescribeAutoScalingGroups", |id| json!({ "AutoScalingGroupNames": [id] })),
     description: &["/AutoScalingGroups/0"],
@@ -99,7 +101,7 @@ pub(crate) const SCALING_GROUP: Kind = Kind {
 pub(crate) const TABLE: Kind = Kind {
     noun: "table",
     command: "table",
-    api: client::DYNAMODB,
+    api: api::DYNAMODB,
     create: ("CreateTable", "TableName"),
     describe: ("DescribeTable", |id| json!({ "TableName": id })),
     description: &["/Table"],
@@ -123,7 +125,7 @@ impl Kind {
             "kinesisvideo" => {
                 let input = json!({ "StreamName": name });
                 let found = client.invoke(self.api, "DescribeStream", &input).await?;
-                client::text(&found["StreamInfo"]["StreamARN"]).to_owned()
+                node_client::text(&found["StreamInfo"]["StreamARN"]).to_owned()
             }
             _ => name.to_owned(),
         }))

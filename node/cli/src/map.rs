@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use api_admin::{Kind, Overview, OverviewInput, Resource, Severity, Verdict};
+use node_client::Connection;
+use node_client::exit::Exit;
 use raft::env::Env;
 use serde_json::json;
 
 use crate::access::Shared;
-use crate::client::Connection;
-use crate::exit::Exit;
 use crate::print::{age, rate, table, word};
 
 pub(crate) async fn run(env: &Env, shared: &Shared) -> anyhow::Result<()> {

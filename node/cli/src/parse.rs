@@ -1,7 +1,5 @@
 //! Values of flags that several commands have.
 
-use std::time::UNIX_EPOCH;
-
 use clap::Args;
 use serde_json::{Map, Value, json};
 
@@ -59,19 +57,4 @@ pub(crate) fn pair(text: &str) -> Result<(String, String), &'static str> {
 pub(crate) fn object(text: &str) -> anyhow::Result<Value> {
     let file = text.strip_prefix('@').map(std::fs::read_to_string).transpose()?;
     Ok(serde_json::from_str::<Map<_, _>>(file.as_deref().unwrap_or(text))?.into())
-}
-
-/// An age, or a time of RFC 3339. Returns milliseconds since the Unix epoch.
-pub fn time(time: &str) -> Result<u64, &'static str> {
-    let now_ms = UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as u64;
-    let age = |(unit, seconds): (char, u64)| {
-        let count: u64 = time.strip_suffix(unit)?.parse().ok()?;
-        Some(now_ms.saturating_sub(count.saturating_mul(seconds * 1000)))
-    };
-    let absolute = chrono::DateTime::parse_from_rfc3339(time).ok();
-    [('s', 1), ('m', 60), ('h', 3600), ('d', 86_400)]
-        .into_iter()
-        .find_map(age)
-        .or_else(|| absolute?.timestamp_millis().try_into().ok())
-        .ok_or("expected an age such as 15m, or a UTC time such as 2026-01-31T12:00:00Z")
 }

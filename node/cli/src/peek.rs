@@ -5,13 +5,14 @@ use std::time::Duration;
 use api_admin::{Message, Page, Peek};
 use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, value_parser};
+use node_client::Connection;
+use node_client::progress::Progress;
+use node_client::terminal::Table;
 use serde_json::json;
 
+use crate::Output;
 use crate::access::Shared;
-use crate::client::Connection;
-use crate::print::{self, Table, cell};
-use crate::progress::Progress;
-use crate::{Output, parse};
+use crate::print::{self, cell};
 
 const LIMIT_DEFAULT: u64 = 50;
 const PAGE_MESSAGES_MAX: u64 = 1000;
@@ -38,10 +39,10 @@ pub struct Selector {
     #[arg(long)]
     group: Option<String>,
     /// Sent at or after this time: an age such as 10m, 2h or 7d, or 2026-01-31T12:00:00Z.
-    #[arg(long, value_name = "TIME", value_parser = parse::time)]
+    #[arg(long, value_name = "TIME", value_parser = node_client::parse_time)]
     since: Option<u64>,
     /// Sent before this time.
-    #[arg(long, value_name = "TIME", value_parser = parse::time)]
+    #[arg(long, value_name = "TIME", value_parser = node_client::parse_time)]
     until: Option<u64>,
     /// At most this many messages [default: 50 for a peek without --follow, otherwise all].
     #[arg(long, value_parser = value_parser!(u64).range(1..))]

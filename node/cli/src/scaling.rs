@@ -1,11 +1,11 @@
 //! `millrace scaling`: Auto Scaling groups from the command line.
 
 use clap::Subcommand;
+use node_client::{Connection, text};
 use raft::env::Env;
 use serde_json::{Value, json};
 
 use crate::access::{Shared, items};
-use crate::client::{Connection, text};
 use crate::manage::{Create, Delete, SCALING_GROUP};
 use crate::print::table;
 

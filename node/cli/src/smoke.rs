@@ -6,10 +6,9 @@ use std::time::{Duration, Instant};
 use anyhow::Context;
 use clap::Args;
 use futures::future::BoxFuture;
+use node_client::{Connection, Target};
 use raft::env::Env;
 use serde_json::{Value, json};
-
-use super::client::{Connection, Target};
 
 /// The timeout for one call, including a receive's wait.
 const CALL_TIMEOUT: Duration = Duration::from_secs(30);

@@ -1,11 +1,12 @@
 //! `millrace table`: DynamoDB tables from the command line.
 
 use clap::Subcommand;
+use node_client::api::DYNAMODB;
+use node_client::text;
 use raft::env::Env;
 use serde_json::json;
 
 use crate::access::Shared;
-use crate::client::{DYNAMODB, text};
 use crate::manage::{Create, Delete, TABLE};
 
 /// The subcommands of `table`.

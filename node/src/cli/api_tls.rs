@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use anyhow::Context;
-use node_cli::certs::self_signed;
+use node_client::ca::self_signed;
 use node_core::config::Config;
 use raft::env::Env;
 use raft::env::tls::ServerTls;

@@ -2,7 +2,7 @@
 
 use clap::Subcommand;
 use node_cli::access::Flags;
-use node_cli::stop_on_signal;
+use node_client::stop_on_signal;
 use raft::env::Env;
 
 /// The subcommands of `function`.

@@ -5,8 +5,8 @@ use std::io::{IsTerminal, stderr, stdin};
 use std::sync::Arc;
 
 use futures::future::BoxFuture;
-use node_cli::client::Target;
-use node_cli::print::note;
+use node_client::Target;
+use node_client::terminal::note;
 use raft::env::Env;
 use tokio::signal::unix::{SignalKind, signal};
 
@@ -68,7 +68,7 @@ fn session(flags: &Flags, env: &Env) -> anyhow::Result<()> {
             cancel.cancel();
         });
         if let Err(error) = run(&script, source) {
-            node_cli::report(&error);
+            node_client::report(&error);
         }
         interrupt.abort();
     }

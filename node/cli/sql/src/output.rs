@@ -4,7 +4,7 @@ use std::io::{IsTerminal, stdout};
 use std::time::Duration;
 
 use indicatif::{ProgressDrawTarget, ProgressStyle};
-use node_cli::print::{self, Table, escape, escape_json};
+use node_client::terminal::{self, Table, escape, escape_json};
 use rusqlite::Rows;
 use rusqlite::types::ValueRef;
 use serde_json::json;
@@ -81,7 +81,7 @@ impl Printer<'_> {
             }
         }
         if self.format == Format::Table && batch.is_empty() && !self.has_begun {
-            self.source.progress.suspend(|| print::note("no rows"));
+            self.source.progress.suspend(|| terminal::note("no rows"));
         }
         self.write(batch, "]");
         Ok(())
@@ -106,7 +106,7 @@ impl Printer<'_> {
             }
         };
         let text = String::from_iter(lines.iter().flat_map(|line| [line, "\n"]));
-        self.source.progress.suspend(|| print::write(&text));
+        self.source.progress.suspend(|| terminal::write(&text));
     }
 
     fn cell(&self, name: &str, value: ValueRef<'_>) -> String {

@@ -6,7 +6,7 @@ use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::Relaxed;
 
 use anyhow::{Result, ensure};
-use node_cli::usage;
+use node_client::exit::usage;
 use rusqlite::config::DbConfig;
 use rusqlite::functions::FunctionFlags;
 use rusqlite::hooks::{AuthAction, AuthContext, Authorization};
@@ -67,7 +67,8 @@ fn open(source: &Source) -> Result<Connection> {
     let flags = FunctionFlags::SQLITE_UTF8 | FunctionFlags::SQLITE_DETERMINISTIC;
     db.create_scalar_function("ago", 1, flags, |call| {
         let age: String = call.get(0)?;
-        let time = node_cli::parse_time(&age).map_err(|it| Error::UserFunctionError(it.into()))?;
+        let time =
+            node_client::parse_time(&age).map_err(|it| Error::UserFunctionError(it.into()))?;
         Ok(record::format_time(time))
     })?;
     let cancel = source.cancel.clone();

@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use bytes::Bytes;
 use indicatif::ProgressBar;
-use node_cli::client::{Connection, Target, has_code};
+use node_client::{Connection, Target, has_code};
 use parking_lot::Mutex;
 use raft::env::Env;
 use serde::Deserialize;

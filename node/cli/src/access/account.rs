@@ -1,11 +1,11 @@
 //! `millrace account`. It calls operations that Millrace adds to IAM, so AWS's tools lack them.
 
 use clap::Subcommand;
+use node_client::{Connection, text};
 use raft::env::Env;
 use serde_json::Value;
 
 use super::{Shared, items};
-use crate::client::{Connection, text};
 
 /// The subcommands of `account`.
 #[derive(Subcommand, Debug)]

@@ -4,10 +4,10 @@
 use std::io::Write;
 
 use clap::{Args, Subcommand};
+use node_client::{Target, text};
 use raft::env::Env;
 use serde_json::Value;
 
-use crate::client::{Target, text};
 use crate::{Output, print};
 
 mod account;
@@ -49,8 +49,8 @@ impl Shared {
     /// Prints an item of an endless list on one line. Returns whether the output is still open.
     pub(crate) fn print_item(&self, item: &Value, line: &str) -> bool {
         let line = match self.output {
-            Output::Json => print::escape_json(&item.to_string()),
-            Output::Table => print::escape(line),
+            Output::Json => node_client::terminal::escape_json(&item.to_string()),
+            Output::Table => node_client::terminal::escape(line),
         };
         writeln!(std::io::stdout(), "{line}").is_ok()
     }

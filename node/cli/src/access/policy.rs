@@ -3,11 +3,11 @@
 
 use anyhow::{Context, ensure};
 use clap::{Args, Subcommand};
+use node_client::{Connection, text};
 use raft::env::Env;
 use serde_json::Value;
 
 use super::{Shared, items};
-use crate::client::{Connection, text};
 
 /// The subcommands of `policy`.
 #[derive(Subcommand, Debug)]

@@ -4,15 +4,16 @@ use std::time::Duration;
 
 use anyhow::bail;
 use clap::{Arg, Args, Subcommand};
+use node_client::api::ANALYTICS;
+use node_client::progress::Progress;
+use node_client::{Connection, is_not_found, text};
 use raft::env::Env;
 use serde_json::{Value, json};
 
 use crate::access::{Shared, items};
-use crate::client::{ANALYTICS, Connection, is_not_found, text};
 use crate::logs::{Logs, printable};
 use crate::manage::{Create, Delete};
 use crate::print::{self, section, table};
-use crate::progress::Progress;
 
 mod settings;
 

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use anyhow::{Context, ensure};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use clap::Args;
+use node_client::text;
 use serde_json::{Value, json};
 
 use crate::access::items;
-use crate::client::text;
 use crate::parse;
 
 /// AWS's limit of `ZipFileContent`.

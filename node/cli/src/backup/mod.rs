@@ -10,11 +10,11 @@ use std::time::Duration;
 use anyhow::Context;
 use clap::Args;
 use indicatif::HumanBytes;
+use node_client::progress::Progress;
 use raft::env::Env;
 use raft::peers::Throttle;
 
 use crate::operator_tls::OperatorTls;
-use crate::progress::Progress;
 use storage::Storage;
 
 mod copy;

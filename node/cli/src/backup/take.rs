@@ -73,7 +73,7 @@ pub(crate) async fn backup(env: &Env, mut flags: BackupFlags) -> anyhow::Result<
         env: env.clone(),
         noted: Cell::new(Instant::now()),
     };
-    let (rounds, stop) = (Rounds::default(), crate::stop_on_signal()?);
+    let (rounds, stop) = (Rounds::default(), node_client::stop_on_signal()?);
     let work = stop.run_until_cancelled(rounds.run(&copier, &flags.only));
     let result = with_progress(|| rounds.left.get(), &copier.pace, work).await;
     let noted = copier.note_progress().await;

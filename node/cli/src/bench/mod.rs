@@ -10,6 +10,7 @@ use anyhow::ensure;
 use clap::{Args, ValueEnum};
 use futures::future::{BoxFuture, join_all, try_join_all};
 use indicatif::{ProgressBar, ProgressStyle};
+use node_client::Target;
 use raft::env::Env;
 use serde_json::json;
 use tokio::time::Instant;
@@ -18,7 +19,6 @@ use tokio_util::sync::CancellationToken;
 use self::measures::Measures;
 use self::work::Worker;
 use super::Output;
-use super::client::Target;
 
 mod measures;
 mod report;

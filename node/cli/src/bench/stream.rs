@@ -10,6 +10,7 @@ use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
 use futures::StreamExt;
 use http_body_util::BodyExt;
+use node_client::Connection;
 use raft::env::Env;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
@@ -18,7 +19,6 @@ use tokio::time::Instant;
 
 use super::Flags;
 use super::work::Worker;
-use crate::client::Connection;
 
 /// Bytes of a partition key.
 pub(super) const KEY_BYTES: usize = 20;

@@ -1,12 +1,12 @@
 //! Benchmark workloads for an SNS topic.
 
 use anyhow::Context;
+use node_client::Connection;
 use raft::env::Env;
 use tokio::time::Instant;
 
 use super::Flags;
 use super::work::{Worker, all_entries_succeeded};
-use crate::client::Connection;
 
 /// Creates a topic and returns its ARN.
 pub(super) async fn create(env: &Env, flags: &Flags, run: &str) -> anyhow::Result<String> {

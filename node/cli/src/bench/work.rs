@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use bytes::Bytes;
+use node_client::Connection;
 use raft::env::Env;
 use serde_json::{Value, json};
 use tokio::time::Instant;
@@ -10,7 +11,6 @@ use tokio_util::sync::CancellationToken;
 
 use super::measures::Measures;
 use super::{Flags, Work};
-use crate::client::Connection;
 
 /// The pause before reconnecting after a failure.
 const PAUSE: Duration = Duration::from_millis(100);

@@ -7,12 +7,10 @@ use anyhow::Context;
 use clap::{Args, Subcommand};
 use node_core::config::errors::ConfigErrors;
 
-mod ca;
 mod files;
 
-use ca::Leaf;
-pub use ca::{Ca, self_signed};
 use files::{create, create_directory};
+use node_client::ca::{Ca, Leaf};
 
 /// Longer than any certificate should be valid.
 const DAYS_MAX: u32 = 36_500;

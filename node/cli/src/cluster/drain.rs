@@ -1,10 +1,10 @@
 //! Waits until a node is drained, or until the drain is clearly stuck.
 
 use anyhow::bail;
+use node_client::progress::Progress;
 use node_cluster::admin::pb;
 
 use super::admin_client::{AdminClient, POLL_INTERVAL};
-use crate::progress::Progress;
 
 /// The wait ends after this many consecutive polls in which replicas could not move because nodes
 /// were unreachable.

@@ -13,7 +13,7 @@ use raft::env::Env;
 
 use super::admin_client::{AdminClient, said};
 use crate::operator_tls::OperatorTls;
-use crate::{Output, parse, print};
+use crate::{Output, print};
 
 /// Longer than a node waits for its peers.
 const TIMEOUT: Duration = Duration::from_secs(30);
@@ -28,10 +28,10 @@ pub struct Flags {
     proof: OperatorTls,
     /// Show events from this time on: an age such as 90s, 15m, 2h or 7d, or a UTC time such as
     /// 2026-01-31T12:00:00Z.
-    #[arg(long, value_name = "TIME", value_parser = parse::time)]
+    #[arg(long, value_name = "TIME", value_parser = node_client::parse_time)]
     since: Option<u64>,
     /// Show events before this time, in the same format as --since.
-    #[arg(long, value_name = "TIME", value_parser = parse::time)]
+    #[arg(long, value_name = "TIME", value_parser = node_client::parse_time)]
     until: Option<u64>,
     /// Show only these kinds of events, separated by commas.
     #[arg(long, value_delimiter = ',', value_parser = PossibleValuesParser::new(Kind::ALL.map(Kind::name)))]

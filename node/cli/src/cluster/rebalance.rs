@@ -1,7 +1,8 @@
 //! `millrace cluster rebalance`: waits until replicas and leaders are evenly placed.
 
+use node_client::progress::Progress;
+
 use super::admin_client::{AdminClient, POLL_INTERVAL};
-use crate::progress::Progress;
 
 /// Consecutive idle polls before the cluster counts as balanced. The moves that follow a change are
 /// planned with a short delay.

@@ -5,6 +5,8 @@ use std::time::Duration;
 
 use anyhow::Context;
 use clap::Args;
+use node_client::exit::Exit;
+use node_client::progress::Progress;
 use node_cluster::admin::{pb, status};
 use raft::env::Env;
 use tokio::time::Instant;
@@ -12,8 +14,6 @@ use tokio::time::Instant;
 use super::admin_client::{AdminClient, check_address};
 use super::show::show;
 use crate::Output;
-use crate::exit::Exit;
-use crate::progress::Progress;
 
 /// The interval between status requests.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use node_client::progress::Progress;
 use node_cluster::admin::{names, pb};
 use raft::types::GroupId;
 use tokio::time::Instant;
 
 use super::admin_client::{AdminClient, POLL_INTERVAL, said};
-use crate::progress::Progress;
 
 /// How often the catalog's transfer is repeated. Other groups record their preferred leader, and
 /// retry by themselves.

@@ -9,17 +9,18 @@ use std::time::Duration;
 use anyhow::{Context, ensure};
 use api_admin::{Outcome, Peek, Receipt, Receipts, Selected, Selection, State};
 use clap::{Args, value_parser};
+use node_client::exit::Exit;
+use node_client::progress::Progress;
+use node_client::terminal::Table;
+use node_client::{Connection, beside, stop_on_signal};
 use serde::Serialize;
 use tokio::time::{Instant, sleep_until};
 
 use super::QueueSelector;
+use crate::Output;
 use crate::access::Shared;
-use crate::client::{Connection, beside};
-use crate::exit::Exit;
 use crate::peek::{Scan, preview};
-use crate::print::{self, Table, cell};
-use crate::progress::Progress;
-use crate::{Output, stop_on_signal};
+use crate::print::{self, cell};
 
 const BATCH_MESSAGES_MAX: u32 = 100;
 /// Each selected message takes about 500 bytes of this process's memory.

@@ -2,11 +2,11 @@
 
 use anyhow::ensure;
 use clap::{Args, value_parser};
+use node_client::exit::Exit;
+use node_client::{Connection, beside, is_not_found, text};
 use serde_json::{Value, json};
 
 use crate::access::Shared;
-use crate::client::{Connection, beside, is_not_found, text};
-use crate::exit::Exit;
 use crate::{parse, print};
 
 /// The longest retention. A dead letter keeps its age, so it needs more than its source has.

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use api_admin::{DeadLetterGroup, DeadLetterSummary, Diagnosis, Kind, PageOfResource, Severity};
+use node_client::Connection;
+use node_client::exit::Exit;
 use serde_json::json;
 
 use crate::access::Shared;
-use crate::client::Connection;
-use crate::exit::Exit;
 use crate::map;
 use crate::print::{self, age, cell, rate, section, table};
 

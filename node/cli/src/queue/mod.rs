@@ -3,14 +3,14 @@
 use api_admin::{Peek, State};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, Subcommand};
+use node_client::{beside, text};
 use raft::env::Env;
 use serde_json::json;
 
 use self::change::{Action, Change, Redrive};
 use crate::access::Shared;
-use crate::client::{beside, text};
 use crate::manage::{Delete, QUEUE};
-use crate::parse::{self, Outgoing};
+use crate::parse::Outgoing;
 use crate::peek::{Selector, Viewer};
 
 mod change;
@@ -138,10 +138,10 @@ pub struct QueueSelector {
     #[arg(long)]
     cause: Option<String>,
     /// Dead letters that died at or after this time.
-    #[arg(long, value_name = "TIME", value_parser = parse::time)]
+    #[arg(long, value_name = "TIME", value_parser = node_client::parse_time)]
     dead_since: Option<u64>,
     /// Dead letters that died before this time.
-    #[arg(long, value_name = "TIME", value_parser = parse::time)]
+    #[arg(long, value_name = "TIME", value_parser = node_client::parse_time)]
     dead_until: Option<u64>,
 }
 

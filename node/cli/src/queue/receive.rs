@@ -2,11 +2,11 @@
 
 use anyhow::Context;
 use clap::{Args, value_parser};
+use node_client::exit::Exit;
+use node_client::{Connection, text};
 use serde_json::{Value, json};
 
 use crate::access::{Shared, items};
-use crate::client::{Connection, text};
-use crate::exit::Exit;
 use crate::manage::QUEUE;
 use crate::print::table;
 

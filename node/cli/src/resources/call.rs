@@ -1,10 +1,10 @@
 //! An API call as data, so that all changes can be planned before the first is made.
 
 use http::Request;
+use node_client::Connection;
+use node_client::api::Api;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::Value;
-
-use crate::client::{Api, Connection};
 
 pub(super) const FUNCTIONS: &str = "/2015-03-31/functions";
 pub(super) const MAPPINGS: &str = "/2015-03-31/event-source-mappings";

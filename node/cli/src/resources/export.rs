@@ -3,12 +3,12 @@
 use std::fmt::Write;
 
 use anyhow::Context;
+use node_client::Connection;
 use serde_json::{Value, json};
 
 use super::names::{KINDS, Kind, Resources, Scope};
 use super::read::{describe, is_pending, list};
 use super::schema::{LINKS, SCHEMA, items, members, trim};
-use crate::client::Connection;
 
 const HEADER: &str = "\
 # Made by `millrace export`. Load it with `millrace apply FILE`.

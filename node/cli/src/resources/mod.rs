@@ -10,6 +10,8 @@ use anyhow::{Context, bail, ensure};
 use api_policy::Document;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use clap::Args;
+use node_client::terminal::{escape, escape_json};
+use node_client::{Connection, Target, text};
 use raft::env::Env;
 use ring::digest::{SHA256, digest};
 use serde_json::{Value, json};
@@ -18,8 +20,6 @@ use self::names::{KINDS, Kind, Resources, Scope};
 use self::plan::{Plan, Step, is_same_link, take};
 use self::schema::{LINKS, SCHEMA, items, members};
 use crate::Output;
-use crate::client::{Connection, Target, text};
-use crate::print::{escape, escape_json};
 
 mod call;
 mod export;

@@ -1,6 +1,8 @@
 //! Turns the difference between a declared and an existing resource into calls. It sends none.
 
 use anyhow::{bail, ensure};
+use node_client::api::{DYNAMODB, FIREHOSE, KINESIS, SNS, SQS};
+use node_client::text;
 use serde_json::{Value, json};
 
 use super::call::Call::{self, Invoke, Lambda, S3};
@@ -9,7 +11,6 @@ use super::names::Kind;
 use super::read::is_pending;
 use super::schema::{LINKS, SCHEMA, changes, items, members, trim};
 use super::xml;
-use crate::client::{DYNAMODB, FIREHOSE, KINESIS, SNS, SQS, text};
 
 /// One line of the report, and the calls that make it true.
 pub(super) struct Step {

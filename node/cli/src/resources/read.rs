@@ -1,15 +1,14 @@
 //! Lists resources, and describes them with the keys of the file.
 
 use anyhow::ensure;
+use node_client::api::{Api, DYNAMODB, FIREHOSE, KINESIS, SNS, SQS};
+use node_client::{Connection, has_code, is_not_found, text};
 use serde_json::{Value, json};
 
 use super::call::{Call, FUNCTIONS, MAPPINGS, encode};
 use super::names::Kind;
 use super::schema::items;
 use super::xml;
-use crate::client::{
-    Api, Connection, DYNAMODB, FIREHOSE, KINESIS, SNS, SQS, has_code, is_not_found, text,
-};
 
 /// The names of all resources of a kind.
 pub(super) async fn list(client: &mut Connection, kind: Kind) -> anyhow::Result<Vec<String>> {

@@ -1,10 +1,10 @@
 //! The XML of a bucket's notifications and tags.
 
+use node_client::{elements, text};
 use quick_xml::escape::escape;
 use serde_json::{Value, json};
 
 use super::schema::{items, members};
-use crate::client::{elements, text};
 
 /// The element for each service's destinations.
 const DESTINATIONS: [(&str, &str); 3] =

@@ -3,11 +3,12 @@
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use clap::Subcommand;
+use node_client::api::KINESIS;
+use node_client::{Connection, text};
 use raft::env::Env;
 use serde_json::{Value, json};
 
 use crate::access::Shared;
-use crate::client::{Connection, KINESIS, text};
 use crate::manage::{Create, Delete, STREAM};
 use crate::peek::{Selector, Viewer};
 use crate::print::{cell, fields, rate, section, word};
@@ -98,7 +99,7 @@ impl Stream {
             }
             Stream::Stats(stats) => stats::run(env, Client(client), shared, stats).await?,
             Stream::Tail(tail) => {
-                let (stop, client) = (crate::stop_on_signal()?, &mut Client(client));
+                let (stop, client) = (node_client::stop_on_signal()?, &mut Client(client));
                 stop.run_until_cancelled(tail::run(client, shared, tail)).await.transpose()?;
             }
             Stream::Delete(flags) => STREAM.delete(&mut client, shared, flags).await?,

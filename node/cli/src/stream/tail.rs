@@ -7,12 +7,12 @@ use anyhow::Context;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use clap::Args;
+use node_client::exit::Exit;
+use node_client::has_code;
 use serde_json::{Value, json};
 
 use super::{Client, text};
 use crate::access::Shared;
-use crate::client::has_code;
-use crate::exit::Exit;
 
 /// A shard allows five calls per second across all its readers.
 const PAUSE: Duration = Duration::from_secs(1);

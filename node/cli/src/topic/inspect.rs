@@ -1,10 +1,10 @@
 //! `millrace topic show` and `test-filters`.
 
 use api_admin::{FilterResults, Topic};
+use node_client::{Connection, text};
 use serde_json::json;
 
 use crate::access::{Shared, items};
-use crate::client::{Connection, text};
 use crate::manage::TOPIC;
 use crate::parse::Content;
 use crate::print::{cell, fields, section, table};

@@ -2,11 +2,12 @@
 
 use anyhow::Context;
 use clap::Subcommand;
+use node_client::api::SNS;
+use node_client::{Connection, text};
 use raft::env::Env;
 use serde_json::json;
 
 use crate::access::Shared;
-use crate::client::{Connection, SNS, text};
 use crate::manage::{Create, Delete, TOPIC};
 use crate::parse::{Content, Outgoing};
 use crate::peek::{Selector, Viewer};

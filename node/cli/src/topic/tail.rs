@@ -2,12 +2,13 @@
 //! queue, and deletes the queue at the end. If the process is killed, a later `tail` does that.
 
 use clap::Args;
+use node_client::api::SNS;
+use node_client::exit::Exit;
+use node_client::{Connection, text};
 use raft::env::Env;
 use serde_json::json;
 
 use crate::access::{Shared, items};
-use crate::client::{Connection, SNS, text};
-use crate::exit::Exit;
 
 /// How long a receive waits for messages.
 const WAIT_SECONDS: u64 = 20;
@@ -41,7 +42,7 @@ pub(super) async fn run(
     let topic = client.resolve("sns", &tail.topic).await?;
     // The caller may lack the rights for this, and for tags. Neither is needed to print messages.
     drop(remove_abandoned(env, client).await);
-    let stop = crate::stop_on_signal()?;
+    let stop = node_client::stop_on_signal()?;
     // FIFO topics deliver to standard queues, too.
     let queue = format!("{PREFIX}{:016x}", env.random.next_u64());
     let attributes = json!({ "MessageRetentionPeriod": RETENTION_SECONDS });

@@ -5,6 +5,8 @@ use std::time::Duration;
 
 use anyhow::{Context, ensure};
 use futures::StreamExt;
+use node_client::exit::Exit;
+use node_client::progress::Progress;
 use node_media::write::{self, Block, Track, TrackKind};
 use percent_encoding::percent_decode_str;
 use raft::env::Env;
@@ -17,8 +19,6 @@ use tokio::time::{Instant, sleep, timeout, timeout_at};
 use tokio_util::sync::CancellationToken;
 
 use super::buffer::{Buffer, Fragment, Segment};
-use crate::exit::Exit;
-use crate::progress::Progress;
 
 /// The timeout for connecting, and for each video frame.
 const TIMEOUT: Duration = Duration::from_secs(15);

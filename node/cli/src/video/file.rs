@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use anyhow::{Context, bail, ensure};
 use bytes::Bytes;
+use node_client::exit::Exit;
 use node_media::matroska::{Event, Splitter};
 use node_media::{ebml, write};
 use raft::env::Env;
@@ -16,7 +17,6 @@ use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
 use super::buffer::{Buffer, Fragment, Segment};
-use crate::exit::Exit;
 
 const CHUNK_BYTES: usize = 64 << 10;
 /// How long a whole cluster waits for tags that follow it.

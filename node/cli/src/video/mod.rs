@@ -9,13 +9,14 @@ use clap::{Args, Subcommand};
 use http::Request;
 use http_body_util::BodyExt;
 use indicatif::DecimalBytes;
+use node_client::api::VIDEO;
+use node_client::{Connection, in_time, text};
 use raft::env::Env;
 use serde_json::{Value, json};
 
 use crate::access::{Shared, items};
-use crate::client::{Connection, VIDEO, in_time, text};
 use crate::manage::{Create, Delete, VIDEO_STREAM};
-use crate::{parse, print};
+use crate::print;
 
 mod buffer;
 mod camera;
@@ -86,10 +87,10 @@ pub enum Video {
 #[derive(Args, Debug)]
 pub struct Range {
     /// The start: an age such as 15m, or a time such as 2026-01-31T12:00:00Z.
-    #[arg(long, value_name = "TIME", value_parser = parse::time)]
+    #[arg(long, value_name = "TIME", value_parser = node_client::parse_time)]
     since: Option<u64>,
     /// The end, in the same forms. 0s is now.
-    #[arg(long, value_name = "TIME", value_parser = parse::time, requires = "since")]
+    #[arg(long, value_name = "TIME", value_parser = node_client::parse_time, requires = "since")]
     until: Option<u64>,
     /// Select by the time of recording, instead of the time of arrival.
     #[arg(long)]

@@ -8,6 +8,9 @@ use anyhow::{anyhow, ensure};
 use clap::Args;
 use http::Uri;
 use indicatif::DecimalBytes;
+use node_client::api::VIDEO;
+use node_client::exit::{Exit, usage};
+use node_client::{Target, exit_of, has_code, is_not_found, stop_on_signal};
 use raft::env::Env;
 use serde_json::json;
 use tokio::time::timeout;
@@ -18,10 +21,7 @@ use super::camera::Camera;
 use super::file::Input;
 use super::upload::Upload;
 use crate::access::Shared;
-use crate::client::{Target, VIDEO, exit, has_code, is_not_found};
-use crate::exit::Exit;
 use crate::manage::VIDEO_STREAM;
-use crate::{parse, stop_on_signal, usage};
 
 /// How long to retry for a file or pipe, and how long to wait after Ctrl-C.
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -41,7 +41,7 @@ pub struct Put {
     #[arg(long, default_value_t = 24, requires = "create")]
     retention_hours: u32,
     /// When the file's recording began: an age such as 2h, or a time [default: now].
-    #[arg(long, value_name = "TIME", value_parser = parse::time)]
+    #[arg(long, value_name = "TIME", value_parser = node_client::parse_time)]
     start: Option<u64>,
     /// Do not record the camera's audio.
     #[arg(long)]
@@ -125,7 +125,7 @@ impl Put {
         let mut untried = self.fallback.len();
         loop {
             match self.find_or_create(env, &targets[0]).await {
-                Err(error) if untried > 0 && exit(&error) == Exit::Unreachable => untried -= 1,
+                Err(error) if untried > 0 && exit_of(&error) == Exit::Unreachable => untried -= 1,
                 outcome => return Ok((targets, outcome?)),
             }
             targets.rotate_left(1);

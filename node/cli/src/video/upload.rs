@@ -9,15 +9,16 @@ use futures::channel::mpsc::unbounded;
 use http::Request;
 use http_body_util::BodyExt;
 use hyper::body::Incoming;
+use node_client::api::VIDEO;
+use node_client::exit::Exit;
+use node_client::progress::Progress;
+use node_client::{ServiceError, Target, in_time};
 use raft::env::{Backoff, Env};
 use serde::Deserialize;
 use tokio::sync::mpsc::UnboundedReceiver;
 use tokio::time::{Instant, sleep, timeout};
 
 use super::buffer::{Buffered, Segment};
-use crate::client::{ServiceError, Target, VIDEO, in_time};
-use crate::exit::Exit;
-use crate::progress::Progress;
 
 /// The fragments that are sent ahead. The stream must recognize all of them if they come again.
 const WINDOW: usize = 4;

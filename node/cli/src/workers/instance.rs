@@ -5,11 +5,11 @@ use std::os::unix::process::CommandExt;
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::Duration;
 
+use node_client::process_group::ProcessGroup;
 use raft::env::Backoff;
 use tokio::time::Instant;
 
 use super::Flags;
-use crate::process_group::ProcessGroup;
 
 /// A process that has run this long is in service.
 const READY_AFTER: Duration = Duration::from_secs(1);

@@ -10,11 +10,10 @@ use std::time::Duration;
 
 use anyhow::Context;
 use clap::Args;
+use node_client::{Connection, ServiceError, Target, text};
 use raft::env::Env;
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
-
-use crate::client::{Connection, ServiceError, Target, text};
 
 mod instance;
 

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use clap::Args;
 use http::Uri;
-use node_cli::client::Target;
+use node_client::Target;
 use node_runner::failover::KeySource;
 
 const DEFAULT_APPLICATIONS: u32 = 8;

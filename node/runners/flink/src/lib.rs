@@ -6,7 +6,7 @@ use std::sync::Arc;
 use anyhow::Context;
 use clap::Subcommand;
 use futures::future::{BoxFuture, LocalBoxFuture};
-use node_cli::stop_on_signal;
+use node_client::stop_on_signal;
 use node_runner::failover::Failover;
 use raft::env::Env;
 use tokio_util::sync::CancellationToken;

@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::{Context, ensure};
 use api_analytics::runner::{Assignment, Credentials, LEASE};
 use futures::future::BoxFuture;
-use node_cli::process_group::ProcessGroup;
+use node_client::process_group::ProcessGroup;
 use node_runner::directory::Workspace;
 use raft::env::Env;
 use rustix::process::{Pid, Signal, kill_process};

@@ -2,7 +2,7 @@
 
 use clap::Args;
 use http::Uri;
-use node_cli::client::Target;
+use node_client::Target;
 use rustix::process::geteuid;
 
 use crate::failover::KeySource;

@@ -7,7 +7,7 @@ use std::time::Duration;
 use anyhow::Context;
 use bytes::Bytes;
 use http::{Request, Uri};
-use node_cli::client::{Connection, ServiceError, Target};
+use node_client::{Connection, ServiceError, Target};
 use parking_lot::Mutex;
 use raft::env::{Backoff, Env};
 use tokio::time::{sleep, timeout};

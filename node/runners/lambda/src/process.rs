@@ -8,7 +8,7 @@ use std::time::Duration;
 use api_lambda::runner::{Ending, Environment, Invocation, Logs};
 use bytes::Bytes;
 use http::Uri;
-use node_cli::process_group::ProcessGroup;
+use node_client::process_group::ProcessGroup;
 use rustix::io::Errno;
 use tokio::process::{Child, Command};
 use tokio::time::{Instant, sleep_until};

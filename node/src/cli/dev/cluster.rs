@@ -8,8 +8,8 @@ use std::time::Duration;
 
 use anyhow::Context;
 use http::StatusCode;
-use node_cli::client::Target;
 use node_cli::resources::Declarations;
+use node_client::Target;
 use node_cluster::Handle;
 use node_runner::failover::KeySource;
 use tokio::sync::mpsc;

@@ -12,7 +12,7 @@ use std::time::Duration;
 use anyhow::Context;
 use api_analytics::runner::{Application, Credentials, Run};
 use http::Uri;
-use node_cli::client::Target;
+use node_client::Target;
 use node_runner::failover::{Failover, KeySource};
 use raft::env::Env;
 use rustix::process::{Pid, Signal, kill_process};

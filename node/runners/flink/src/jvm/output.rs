@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api_analytics::runner::Logs;
-use node_cli::client::ServiceError;
+use node_client::ServiceError;
 use node_runner::failover::Failover;
 use parking_lot::Mutex;
 use raft::env::Env;

@@ -18,7 +18,7 @@ use super::{Connection, ServiceError, Target};
 
 impl Connection {
     /// Returns the body of a successful response, still to be read.
-    pub(crate) async fn download(
+    pub async fn download(
         &mut self,
         service: &str,
         request: Request<Bytes>,
@@ -31,7 +31,7 @@ impl Connection {
 impl Target {
     /// Sends `chunks` while the response arrives. Returns the response's body, and the task of the
     /// connection. Dropping the task breaks the request off: only an empty chunk ends it cleanly.
-    pub(crate) async fn duplex(
+    pub async fn duplex(
         &self,
         env: &Env,
         service: &str,

@@ -6,6 +6,8 @@ use std::time::Duration;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use tokio::time::Instant;
 
+use crate::terminal::note;
+
 /// The pause between lines that differ.
 const NEWS_PAUSE: Duration = Duration::from_secs(2);
 /// The pause between identical lines.
@@ -13,7 +15,7 @@ const SAME_PAUSE: Duration = Duration::from_secs(30);
 
 /// Shows progress on standard error.
 #[derive(Default)]
-pub(crate) struct Progress {
+pub struct Progress {
     bar: Option<ProgressBar>,
     most: u64,
     printed: Option<(Instant, String)>,
@@ -21,12 +23,12 @@ pub(crate) struct Progress {
 
 impl Progress {
     /// Prints no line for work that ends soon.
-    pub(crate) fn delayed() -> Progress {
+    pub fn delayed() -> Progress {
         Progress { printed: Some((Instant::now(), String::new())), ..Progress::default() }
     }
 
     /// Reports that `left` items of `what` remain.
-    pub(crate) fn left(&mut self, left: u64, what: &str) {
+    pub fn left(&mut self, left: u64, what: &str) {
         self.most = self.most.max(left);
         if !std::io::stderr().is_terminal() {
             self.say(format!("{left} of {} left: {what}", self.most));
@@ -43,20 +45,20 @@ impl Progress {
     }
 
     /// Prints a line, unless another one was printed just now.
-    pub(crate) fn say(&mut self, line: String) {
+    pub fn say(&mut self, line: String) {
         let now = Instant::now();
         let is_due = self.printed.as_ref().is_none_or(|(at, before)| {
             let pause = if *before == line { SAME_PAUSE } else { NEWS_PAUSE };
             now.duration_since(*at) >= pause
         });
         if is_due {
-            eprintln!("{line}");
+            note(&line);
             self.printed = Some((now, line));
         }
     }
 
     /// Reports completion.
-    pub(crate) fn done(&self) {
+    pub fn done(&self) {
         if let Some(bar) = &self.bar {
             bar.finish_and_clear();
         }

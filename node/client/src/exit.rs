@@ -1,7 +1,7 @@
 //! Exit codes. An error carries its code as a [`Failure`], either as its cause or as its context.
 
 /// The part of `millrace --help` that lists the codes.
-pub(crate) const HELP: &str = "Exit codes:
+pub const HELP: &str = "Exit codes:
     0  success
     1  any other failure
     2  invalid command line
@@ -16,7 +16,7 @@ pub(crate) const HELP: &str = "Exit codes:
 
 /// A kind of failure that scripts can tell from others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Exit {
+pub enum Exit {
     Other = 1,
     Usage = 2,
     Unserved = 3,
@@ -33,13 +33,13 @@ pub(crate) enum Exit {
 /// A message with an exit code.
 #[derive(Debug, thiserror::Error)]
 #[error("{message}")]
-pub(crate) struct Failure {
+pub struct Failure {
     pub(crate) exit: Exit,
     message: String,
 }
 
 impl Exit {
-    pub(crate) fn because(self, message: impl Into<String>) -> Failure {
+    pub fn because(self, message: impl Into<String>) -> Failure {
         Failure { exit: self, message: message.into() }
     }
 }

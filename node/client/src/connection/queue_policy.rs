@@ -11,7 +11,7 @@ impl Connection {
     ///
     /// # Errors
     /// As for [`Connection::ask`].
-    pub(crate) async fn allow_topic(&mut self, topic: &str, url: &str) -> anyhow::Result<String> {
+    pub async fn allow_topic(&mut self, topic: &str, url: &str) -> anyhow::Result<String> {
         let input = json!({ "QueueUrl": url, "AttributeNames": ["QueueArn", "Policy"] });
         let attributes = &self.ask("GetQueueAttributes", &input).await?["Attributes"];
         let arn = attributes["QueueArn"].as_str();

@@ -5,11 +5,12 @@ use api_wire::arn::Arn;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::{ADMIN, Connection, ServiceError, text};
+use super::{Connection, ServiceError, text};
+use crate::api::ADMIN;
 use crate::exit::Exit;
 
 impl Connection {
-    pub(crate) async fn admin<T: DeserializeOwned>(
+    pub async fn admin<T: DeserializeOwned>(
         &mut self,
         operation: &str,
         input: &impl Serialize,
@@ -28,7 +29,7 @@ impl Connection {
 
     /// The ARN of a queue, topic or stream. If `name` is an ARN, further calls go to its region.
     /// A queue can also be given by its URL.
-    pub(crate) async fn resolve(&mut self, service: &str, name: &str) -> anyhow::Result<String> {
+    pub async fn resolve(&mut self, service: &str, name: &str) -> anyhow::Result<String> {
         if let Some(arn) = Arn::parse(name).filter(|arn| arn.service == service) {
             self.signer.region = arn.region.to_owned();
             return Ok(name.to_owned());
@@ -47,14 +48,14 @@ impl Connection {
     }
 
     /// Unlike GetQueueUrl, this needs no permission.
-    pub(crate) fn queue_url(&self, arn: &str) -> anyhow::Result<String> {
+    pub fn queue_url(&self, arn: &str) -> anyhow::Result<String> {
         let arn = Arn::parse(arn).context("the queue's ARN is invalid")?;
         Ok(format!("http://{}/{}/{}", self.host, arn.account, arn.resource))
     }
 }
 
 /// The ARN of `name` in the account and region of `queue`, unless it is an ARN already.
-pub(crate) fn beside(queue: &str, name: &str) -> String {
+pub fn beside(queue: &str, name: &str) -> String {
     match queue.rsplit_once(':') {
         Some((scope, _)) if !name.starts_with("arn:") => format!("{scope}:{name}"),
         _ => name.to_owned(),

@@ -1,4 +1,4 @@
-//! A small AWS client for this program's commands. It uses one connection. [`Target::client`]
+//! Signed calls over one connection. [`Target::client`]
 //! retries as the SDKs do. [`Target::connect`] does not, so measurements see each single call.
 
 use std::time::Duration;
@@ -15,12 +15,11 @@ use serde_json::Value;
 use tokio::time::Instant;
 
 use self::signer::Signer;
+use crate::api::{Api, Protocol};
 use crate::exit::Exit;
-use crate::print::flatten;
 use crate::progress::Progress;
 
 mod admin;
-mod api;
 mod error;
 mod profile;
 mod queue_policy;
@@ -28,14 +27,12 @@ mod signer;
 mod streaming;
 mod target;
 
-pub(crate) use admin::beside;
-pub(crate) use api::*;
-pub use error::{ServiceError, has_code};
-pub(crate) use error::{elements, exit, is_not_found};
+pub use admin::beside;
+pub use error::{ServiceError, elements, exit_of, has_code, is_not_found, report};
 pub use target::Target;
 
 /// The largest answer is that of GetRecords: 10 MiB and one more record, in base64.
-pub(crate) const ANSWER_BYTES_MAX: usize = 32 << 20;
+pub const ANSWER_BYTES_MAX: usize = 32 << 20;
 const ATTEMPTS_MAX: u32 = 10;
 const RETRIES: Backoff = Backoff::new(Duration::from_millis(100), Duration::from_secs(4));
 /// No attempt starts later. Nodes remember a call's outcome for five minutes.
@@ -55,17 +52,17 @@ impl Connection {
     ///
     /// # Errors
     /// As for [`Connection::notify`].
-    pub(crate) async fn identity(&mut self) -> anyhow::Result<Value> {
+    pub async fn identity(&mut self) -> anyhow::Result<Value> {
         self.query("sts", "2011-06-15", "GetCallerIdentity", &[]).await
     }
 
     /// The region that requests are signed for.
-    pub(crate) fn region(&self) -> &str {
+    pub fn region(&self) -> &str {
         &self.signer.region
     }
 
     /// The items in `member` of all pages. The page token has a name in outputs and one in inputs.
-    pub(crate) async fn list(
+    pub async fn list(
         &mut self,
         api: Api,
         operation: &str,
@@ -87,7 +84,7 @@ impl Connection {
     ///
     /// # Errors
     /// If the connection breaks or the response is an error, whose message is included.
-    pub(crate) async fn call(&mut self, operation: &str, input: Bytes) -> anyhow::Result<Bytes> {
+    pub async fn call(&mut self, operation: &str, input: Bytes) -> anyhow::Result<Bytes> {
         let request = Request::post("/")
             .header("content-type", "application/x-amz-json-1.0")
             .header("x-amz-target", format!("AmazonSQS.{operation}"));
@@ -98,7 +95,7 @@ impl Connection {
     ///
     /// # Errors
     /// As for [`Connection::call`], or if the response is not JSON.
-    pub(crate) async fn notify(
+    pub async fn notify(
         &mut self,
         operation: &str,
         members: &[(&str, &str)],
@@ -110,7 +107,7 @@ impl Connection {
     ///
     /// # Errors
     /// As for [`Connection::notify`].
-    pub(crate) async fn iam(
+    pub async fn iam(
         &mut self,
         operation: &str,
         members: &[(&str, &str)],
@@ -122,7 +119,7 @@ impl Connection {
     ///
     /// # Errors
     /// As for [`Connection::notify`].
-    pub(crate) async fn query(
+    pub async fn query(
         &mut self,
         service: &str,
         version: &str,
@@ -145,7 +142,7 @@ impl Connection {
     }
 
     /// Calls an operation and returns its output, if it has any.
-    pub(crate) async fn invoke(
+    pub async fn invoke(
         &mut self,
         Api(service, protocol): Api,
         operation: &str,
@@ -192,11 +189,7 @@ impl Connection {
     ///
     /// # Errors
     /// As for [`Connection::call`].
-    pub(crate) async fn events(
-        &mut self,
-        operation: &str,
-        input: &Value,
-    ) -> anyhow::Result<Incoming> {
+    pub async fn events(&mut self, operation: &str, input: &Value) -> anyhow::Result<Incoming> {
         let request = of_stream(operation).body(input.to_string().into())?;
         let answer = self.ask_for("kinesis", request).await?;
         anyhow::ensure!(answer.status().is_success(), "{}", answer.status());
@@ -204,7 +197,7 @@ impl Connection {
     }
 
     /// Signs further requests with this key.
-    pub(crate) fn sign_with(&mut self, access_key_id: &str, secret: &str) {
+    pub fn sign_with(&mut self, access_key_id: &str, secret: &str) {
         self.sign_as(access_key_id, secret, None);
     }
 
@@ -260,7 +253,7 @@ impl Connection {
     }
 
     /// Makes a single attempt. An error response becomes a [`ServiceError`].
-    pub(crate) async fn send_once(
+    pub async fn send_once(
         &mut self,
         service: &str,
         request: Request<Bytes>,
@@ -288,21 +281,36 @@ impl Connection {
     ///
     /// # Errors
     /// As for [`Connection::call`], or if the response is not JSON.
-    pub(crate) async fn ask(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {
+    pub async fn ask(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {
         let body = self.call(operation, input.to_string().into()).await?;
         output(&body)
     }
 }
 
 /// A string member of an output, or nothing if it is absent.
-pub(crate) fn text(value: &Value) -> &str {
+pub fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
 /// Gives a call 30 seconds.
-pub(crate) async fn in_time<T>(call: impl Future<Output = anyhow::Result<T>>) -> anyhow::Result<T> {
+pub async fn in_time<T>(call: impl Future<Output = anyhow::Result<T>>) -> anyhow::Result<T> {
     let answer = tokio::time::timeout(Duration::from_secs(30), call).await;
     answer.context(Exit::Unreachable.because("no response within 30 seconds"))?
+}
+
+/// The values in a document, by their dotted paths. `item` precedes the numbers of a list's items.
+pub fn flatten(path: &str, value: &Value, item: &str) -> Vec<(String, String)> {
+    let dot = if path.is_empty() { "" } else { "." };
+    let under = |name: &str, value| flatten(&format!("{path}{dot}{name}"), value, item);
+    match value {
+        Value::Null => Vec::new(),
+        Value::Object(members) => members.iter().flat_map(|(name, it)| under(name, it)).collect(),
+        Value::Array(list) => {
+            (1..).zip(list).flat_map(|(n, it)| under(&format!("{item}{n}"), it)).collect()
+        }
+        Value::String(text) => vec![(path.to_owned(), text.clone())],
+        other => vec![(path.to_owned(), other.to_string())],
+    }
 }
 
 /// The query protocol writes the maps of SNS as numbered entries.

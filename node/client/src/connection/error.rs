@@ -4,7 +4,7 @@ use http::{Response, StatusCode};
 use serde_json::Value;
 
 use crate::exit::{Exit, Failure};
-use crate::print::escape;
+use crate::terminal::{escape, note};
 
 /// The command that lists the resources of each service.
 const COMMANDS: [(&str, &str); 12] = [
@@ -28,15 +28,15 @@ const COMMANDS: [(&str, &str); 12] = [
 pub struct ServiceError {
     /// The HTTP status.
     pub status: StatusCode,
-    pub(crate) code: String,
-    pub(crate) message: String,
+    pub code: String,
+    pub message: String,
     /// The signing name of the resource's service.
     pub(super) service: String,
     pub(super) region: String,
 }
 
 impl ServiceError {
-    pub(crate) fn parse(service: &str, region: &str, response: &Response<bytes::Bytes>) -> Self {
+    pub fn parse(service: &str, region: &str, response: &Response<bytes::Bytes>) -> Self {
         let body = String::from_utf8_lossy(response.body());
         let json: Value = serde_json::from_str(&body).unwrap_or_default();
         let json = json.get("Error").unwrap_or(&json);
@@ -63,7 +63,7 @@ impl ServiceError {
     }
 
     /// Whether a retry may succeed.
-    pub(crate) fn is_transient(&self) -> bool {
+    pub fn is_transient(&self) -> bool {
         matches!(self.status.as_u16(), 429 | 500 | 502..=504)
             || self.code.contains("Throttl")
             || matches!(
@@ -87,7 +87,7 @@ impl ServiceError {
         }
     }
 
-    pub(crate) fn advice(&self) -> Option<String> {
+    fn advice(&self) -> Option<String> {
         // A video stream without matching fragments has the same code as a missing one.
         if self.message.starts_with("No fragments found") {
             return Some("choose another time with --since; see also --producer-time".to_owned());
@@ -100,13 +100,31 @@ impl ServiceError {
     }
 }
 
+/// Prints a command's error and the next step, and returns the exit code.
+pub fn report(error: &anyhow::Error) -> u8 {
+    note(&format!("millrace: {error:#}"));
+    let response = error.downcast_ref::<ServiceError>();
+    let exit = exit_of(error);
+    let advice = response.and_then(|it| it.advice());
+    let advice = advice.as_deref().or(match exit {
+        Exit::Denied => Some("check your keys with `millrace whoami`, and your rights with `millrace policy explain`"),
+        Exit::Unreachable if response.is_some() => Some("check the cluster with `millrace status`"),
+        Exit::Unreachable => Some("set --endpoint or AWS_ENDPOINT_URL, or start `millrace dev`"),
+        _ => response.map(|_| "add --help for the command's options and an example"),
+    });
+    if let Some(advice) = advice {
+        note(&format!("next: {advice}"));
+    }
+    exit as u8
+}
+
 /// Whether a call failed because its resource does not exist.
-pub(crate) fn is_not_found(error: &anyhow::Error) -> bool {
-    exit(error) == Exit::NotFound
+pub fn is_not_found(error: &anyhow::Error) -> bool {
+    exit_of(error) == Exit::NotFound
 }
 
 /// The exit code for any error.
-pub(crate) fn exit(error: &anyhow::Error) -> Exit {
+pub fn exit_of(error: &anyhow::Error) -> Exit {
     let given = error.downcast_ref().map(|failure: &Failure| failure.exit);
     given.or(error.downcast_ref().map(ServiceError::exit)).unwrap_or(Exit::Other)
 }
@@ -117,7 +135,7 @@ pub fn has_code(error: &anyhow::Error, code: &str) -> bool {
 }
 
 /// The text of each XML element with this name.
-pub(crate) fn elements(xml: &str, name: &str) -> impl Iterator<Item = String> {
+pub fn elements(xml: &str, name: &str) -> impl Iterator<Item = String> {
     xml.split('<').filter_map(move |part| {
         let (tag, text) = part.split_once('>')?;
         let text = (tag.split(' ').next() == Some(name)).then_some(text)?;

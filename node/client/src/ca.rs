@@ -26,13 +26,13 @@ pub struct Ca {
 }
 
 /// A certificate to issue. One without a role is a server certificate for the AWS API.
-pub(super) struct Leaf<'a> {
+pub struct Leaf<'a> {
     /// Host names and IP addresses.
-    pub(super) hosts: &'a [String],
+    pub hosts: &'a [String],
     /// The certificate's roles.
-    pub(super) node: bool,
-    pub(super) operator: bool,
-    pub(super) days: u32,
+    pub node: bool,
+    pub operator: bool,
+    pub days: u32,
 }
 
 impl Ca {
@@ -64,7 +64,7 @@ impl Ca {
     ///
     /// # Errors
     /// If the CA was not created by [`Ca::new`].
-    pub(super) fn read(certificate: String, key: &str) -> anyhow::Result<Ca> {
+    pub fn read(certificate: String, key: &str) -> anyhow::Result<Ca> {
         let cluster = cluster_of(&certificate).context(
             "ca.crt was not created by `millrace certs ca`; ask that CA to sign your certificates",
         )?;
@@ -77,7 +77,7 @@ impl Ca {
         &self.certificate
     }
 
-    pub(super) fn key(&self) -> String {
+    pub fn key(&self) -> String {
         self.issuer.key().serialize_pem()
     }
 
@@ -93,7 +93,7 @@ impl Ca {
     ///
     /// # Errors
     /// If a host is neither a name nor an address.
-    pub(super) fn issue(&self, leaf: &Leaf<'_>) -> anyhow::Result<(String, String)> {
+    pub fn issue(&self, leaf: &Leaf<'_>) -> anyhow::Result<(String, String)> {
         let mut names = leaf.hosts.to_vec();
         let mut uses = Vec::new();
         if leaf.node || leaf.operator {

@@ -38,7 +38,7 @@ impl ProcessGroup {
     }
 
     /// Tells the watchdog to stop the group. Returns false if it was told before.
-    pub(crate) fn stop(&mut self) -> bool {
+    pub fn stop(&mut self) -> bool {
         self.0.stdin.take().is_some()
     }
 }

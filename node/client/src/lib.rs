@@ -1,0 +1,21 @@
+//! A small AWS client, for the command line, SQL and the runners. Start at [`Target`].
+//!
+//! The crate also has what those programs share as processes: exit codes, safe terminal output,
+//! signals, child processes and a CA. It has no commands.
+
+pub mod api;
+pub mod ca;
+mod connection;
+pub mod exit;
+pub mod process_group;
+pub mod progress;
+mod signals;
+pub mod terminal;
+mod time;
+
+pub use connection::{
+    ANSWER_BYTES_MAX, Connection, ServiceError, Target, beside, elements, exit_of, flatten,
+    has_code, in_time, is_not_found, report, text,
+};
+pub use signals::stop_on_signal;
+pub use time::parse_time;
