@@ -11,9 +11,12 @@ use node_core::config::Config;
 use raft::env::Env;
 use tokio_util::sync::CancellationToken;
 
-pub mod cli;
+pub mod command;
+pub mod dev;
 pub mod metrics;
+pub mod server;
 mod services;
+mod settings;
 
 pub use node_cluster::admin;
 pub use services::ServicesConfig;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use anyhow::Context;
 use clap::{CommandFactory, FromArgMatches};
-use node::cli::{Cli, Command};
+use node::command::{Cli, Command};
 use node_cli::telemetry::watchdog::Reporter;
 use node_client::stop_on_signal;
 use node_core::config::Limits;
@@ -118,8 +118,8 @@ async fn execute(
     match command {
         Command::Dev(dev) => {
             let mut limits = Limits::default();
-            limits.fit_descriptors(descriptors / usize::from(node::cli::dev::NODES));
-            node::cli::dev::run(dev, formats, limits, env, stop_on_signal()?).await
+            limits.fit_descriptors(descriptors / usize::from(node::dev::NODES));
+            node::dev::run(dev, formats, limits, env, stop_on_signal()?).await
         }
         Command::Server(server) => {
             if let Some(level) = server.level_max {
@@ -141,11 +141,11 @@ async fn execute(
                 config.zone =
                     node_cli::find_zone(&env, &machine, &config.data_dir, config.zone).await;
             }
-            node::cli::server::secure(&mut env, &config)?;
-            node::cli::secure_clients(&env, &mut config)?;
+            node::server::secure(&mut env, &config)?;
+            node::server::secure_clients(&env, &mut config)?;
             node::run(config, services, env.with_test_clock(), stop_on_signal()?).await
         }
-        Command::Function(flags) => node::cli::functions::run(flags, env).await,
+        Command::Function(flags) => node::command::functions::run(flags, env).await,
         Command::Flink(command) => command.run(env).await,
         Command::Completions { shell } => {
             node_cli::help::print_completions(shell, Cli::command());

@@ -2,7 +2,7 @@
 
 use clap::{Command, CommandFactory};
 use harness::{Dev, Load, Ports, root};
-use node::cli::Cli;
+use node::command::Cli;
 
 use crate::tools::venv;
 

@@ -25,11 +25,11 @@ use raft::store::BlobOptions;
 use raft::types::NodeId;
 use raft::wal::WalOptions;
 
-use super::NODES;
 use super::data::DataDir;
 use super::ports::address;
+use super::{Dev, NODES};
 use crate::ServicesConfig;
-use crate::cli::{Dev, api_tls};
+use crate::settings::api_tls;
 
 /// The file of the certificate that clients see.
 const CERTIFICATE: &str = "tls.crt";
@@ -94,7 +94,9 @@ impl Setup {
             analytics: Default::default(),
             sns,
             s3: self.s3()?,
-            video: node_video::VideoConfig { ffmpeg: crate::cli::ffmpeg::find("ffmpeg".as_ref()) },
+            video: node_video::VideoConfig {
+                ffmpeg: crate::settings::ffmpeg::find("ffmpeg".as_ref()),
+            },
             sts: StsConfig {
                 private_endpoints: true,
                 private_issuer: dev.oidc.checked(&mut ConfigErrors::default()),

@@ -16,7 +16,7 @@ const LOCAL: [&str; 3] = ["localhost", "127.0.0.1", "::1"];
 ///
 /// # Errors
 /// If the certificate is unusable.
-pub(super) fn open(env: &Env, directory: &Path) -> anyhow::Result<Arc<ServerTls>> {
+pub(crate) fn open(env: &Env, directory: &Path) -> anyhow::Result<Arc<ServerTls>> {
     let tls = ServerTls::open(directory);
     let tls =
         tls.with_context(|| format!("the certificate in {} cannot be used", directory.display()))?;
@@ -29,7 +29,7 @@ pub(super) fn open(env: &Env, directory: &Path) -> anyhow::Result<Arc<ServerTls>
 ///
 /// # Errors
 /// If the host is neither a name nor an address.
-pub(super) fn make(host: Option<&str>) -> anyhow::Result<(Arc<ServerTls>, String)> {
+pub(crate) fn make(host: Option<&str>) -> anyhow::Result<(Arc<ServerTls>, String)> {
     let host = host.map(|host| host.trim_matches(['[', ']']));
     let host = host.filter(|host| !LOCAL.contains(host));
     let hosts: Vec<String> = LOCAL.into_iter().chain(host).map(str::to_owned).collect();

@@ -26,7 +26,7 @@ pub struct OidcFlags {
 
 impl OidcFlags {
     /// Fills unset settings from `file`.
-    pub(super) fn or(self, file: OidcFlags) -> OidcFlags {
+    pub(crate) fn or(self, file: OidcFlags) -> OidcFlags {
         OidcFlags {
             issuer: self.issuer.or(file.issuer),
             ca_file: self.ca_file.or(file.ca_file),
@@ -35,7 +35,7 @@ impl OidcFlags {
     }
 
     /// Validates the flags.
-    pub(super) fn checked(&self, wrong: &mut ConfigErrors) -> Option<PrivateIssuer> {
+    pub(crate) fn checked(&self, wrong: &mut ConfigErrors) -> Option<PrivateIssuer> {
         let OidcFlags { issuer, ca_file, token_file } = self.clone();
         // The token goes wherever the discovery document points, so its CA must be a chosen one.
         if token_file.is_some() && ca_file.is_none() {

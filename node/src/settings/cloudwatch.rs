@@ -45,7 +45,7 @@ pub struct CloudWatchFlags {
 
 impl CloudWatchFlags {
     /// Fills unset settings from `file`.
-    pub(super) fn or(self, file: CloudWatchFlags) -> CloudWatchFlags {
+    pub(crate) fn or(self, file: CloudWatchFlags) -> CloudWatchFlags {
         CloudWatchFlags {
             custom_series_max: self.custom_series_max.or(file.custom_series_max),
             service_series_max: self.service_series_max.or(file.service_series_max),
@@ -56,7 +56,7 @@ impl CloudWatchFlags {
     }
 
     /// The bounds of log groups.
-    pub(super) fn logs(&self) -> LogsConfig {
+    pub(crate) fn logs(&self) -> LogsConfig {
         let usual = LogsConfig::default();
         let span = |seconds: NonZeroU32| Duration::from_secs(seconds.get().into());
         LogsConfig {
@@ -66,7 +66,7 @@ impl CloudWatchFlags {
     }
 
     /// The limits on metrics.
-    pub(super) fn resolve(&self) -> Limits {
+    pub(crate) fn resolve(&self) -> Limits {
         let usual = Limits::default();
         Limits {
             custom_series: self.custom_series_max.unwrap_or(usual.custom_series),

@@ -25,7 +25,7 @@ use super::Server;
 use super::addresses::Addresses;
 use super::security::peer_security;
 use crate::ServicesConfig;
-use crate::cli::master_keys::master_keys;
+use crate::settings::master_keys::master_keys;
 
 /// More partitions than a queue needs on any current cluster.
 const PARTITIONS_MAX: u32 = 64;
@@ -61,7 +61,7 @@ impl Server {
         let partitions = partitions(&self, wrong);
         let replace_after = replace_after(&self, wrong);
         let park_after = park_after(&self, wrong);
-        let timing = crate::cli::timing(
+        let timing = crate::dev::flags::timing(
             self.heartbeat_ms,
             self.election_min_ms,
             self.election_max_ms,
@@ -139,7 +139,7 @@ fn services(given: &Server, wrong: &mut ConfigErrors) -> ServicesConfig {
 }
 
 fn video(given: &Server, wrong: &mut ConfigErrors) -> node_video::VideoConfig {
-    let ffmpeg = given.ffmpeg.as_deref().and_then(crate::cli::ffmpeg::find);
+    let ffmpeg = given.ffmpeg.as_deref().and_then(crate::settings::ffmpeg::find);
     if let (Some(name), None) = (&given.ffmpeg, &ffmpeg) {
         wrong.add(format!("--ffmpeg: {} is not an executable file", name.display()));
     }

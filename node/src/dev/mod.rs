@@ -17,18 +17,18 @@ use node_core::edge::http::{Port, Stop, relay};
 use raft::env::{Acceptor, Env};
 use tokio_util::sync::CancellationToken;
 
-use super::Dev;
-use super::master_keys::master_keys;
+use crate::settings::master_keys::master_keys;
 
 mod cluster;
 mod data;
+pub(crate) mod flags;
 mod ports;
 mod routes;
 mod setup;
 
 use cluster::Cluster;
 use data::DataDir;
-pub(crate) use ports::PORT_MAX;
+pub use flags::Dev;
 use routes::Routes;
 use setup::Setup;
 

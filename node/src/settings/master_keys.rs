@@ -7,7 +7,7 @@ use raft::env::encryption::MasterKeys;
 
 /// Reads the key file, if one was given. The error omits the path, because a common mistake is to
 /// pass the key itself.
-pub(super) fn master_keys(file: Option<&Path>, wrong: &mut ConfigErrors) -> Option<MasterKeys> {
+pub(crate) fn master_keys(file: Option<&Path>, wrong: &mut ConfigErrors) -> Option<MasterKeys> {
     let keys = MasterKeys::read(file?);
     keys.map_err(|error| wrong.add(format!("--master-key-file cannot be used: {error}"))).ok()
 }

@@ -25,13 +25,13 @@ pub struct ScalingFlags {
 
 impl ScalingFlags {
     /// Fills unset settings from `file`.
-    pub(super) fn or(self, file: ScalingFlags) -> ScalingFlags {
+    pub(crate) fn or(self, file: ScalingFlags) -> ScalingFlags {
         let template = self.template.or(file.template);
         ScalingFlags { template }
     }
 
     /// Validates the flags.
-    pub(super) fn checked(&self, wrong: &mut ConfigErrors) -> Templates {
+    pub(crate) fn checked(&self, wrong: &mut ConfigErrors) -> Templates {
         let mut templates = Templates::default();
         for text in self.template.iter().flatten().filter(|text| !text.is_empty()) {
             if let Err(reason) = templates.add(text) {

@@ -1,92 +1,15 @@
-//! The command line. A server's settings come from flags, else from environment variables
-//! `MILLRACE_…`, else from a TOML file whose keys are the flags' names with underscores.
+//! The flags of `millrace dev`.
 
 use std::net::{IpAddr, SocketAddr};
 use std::path::PathBuf;
 
 use api_wire::endpoint::Endpoint;
-use clap::{Args, Parser, Subcommand};
-use node_cli::telemetry::LogFormat;
+use clap::Args;
 use node_core::config::errors::ConfigErrors;
 use raft::group::Timing;
 
-use crate::cli::server::Server;
-
-mod access;
-mod api_tls;
-mod cloudwatch;
-pub mod dev;
-mod ffmpeg;
-mod firehose;
-pub mod functions;
-mod gateways;
-mod lambda;
-mod master_keys;
-mod oidc;
-mod quotas;
-mod s3;
-mod scaling;
-pub mod server;
-
-pub use api_tls::secure_clients;
-
-/// More threads than any machine has processors.
-const WORKER_THREADS_MAX: usize = 1024;
-
-/// Millrace: a replicated messaging cluster that speaks AWS's wire protocols.
-#[derive(Parser, Debug)]
-#[command(name = "millrace", version)]
-pub struct Cli {
-    /// Log format. Logs go to standard error.
-    #[arg(long, env = "MILLRACE_LOG_FORMAT", value_enum, default_value_t, global = true)]
-    #[arg(help_heading = "Process")]
-    pub log_format: LogFormat,
-    /// Number of threads that serve requests [default: half the CPUs].
-    #[arg(long, env = "MILLRACE_WORKER_THREADS", global = true)]
-    #[arg(help_heading = "Process")]
-    pub worker_threads: Option<usize>,
-    /// The subcommand.
-    #[command(subcommand)]
-    pub command: Command,
-}
-
-impl Cli {
-    /// The requested number of threads.
-    pub fn threads(&self, wrong: &mut ConfigErrors) -> Option<usize> {
-        let threads =
-            wrong.within("--worker-threads", self.worker_threads?, 1..=WORKER_THREADS_MAX);
-        Some(threads.clamp(1, WORKER_THREADS_MAX))
-    }
-}
-
-/// The subcommand.
-#[derive(Subcommand, Debug)]
-#[expect(clippy::large_enum_variant, reason = "a process has one")]
-pub enum Command {
-    /// Run a three-node cluster in this process, for development and CI.
-    Dev(Dev),
-    /// Run one node of a cluster.
-    Server(Box<Server>),
-    /// Manage and invoke Lambda functions, show their logs, or run them on this machine.
-    #[command(visible_alias = "functions")]
-    Function(node_cli::access::Flags<functions::Command>),
-    /// Query the records of streams with SQL.
-    ///
-    /// Each stream is a table with the columns shard, sequence_number, partition_key, arrived and
-    /// data. The dialect is SQLite's.
-    Sql(node_sql::Flags),
-    /// Install Apache Flink, or run the cluster's analytics applications.
-    #[command(subcommand)]
-    Flink(node_flink::Command),
-    /// The commands that run no node.
-    #[command(flatten)]
-    Client(node_cli::Command),
-    /// Print a script that makes a shell complete commands and flags.
-    Completions {
-        /// The shell.
-        shell: node_cli::help::Shell,
-    },
-}
+use super::ports::PORT_MAX;
+use crate::settings::{access, cloudwatch, firehose, gateways, lambda, oidc, quotas, s3, scaling};
 
 /// Flags of `dev`.
 #[derive(Args, Debug)]
@@ -177,7 +100,7 @@ pub struct Dev {
     pub quotas: quotas::QuotaFlags,
 }
 
-fn timing(
+pub(crate) fn timing(
     heartbeat_ms: Option<u64>,
     election_min_ms: Option<u64>,
     election_max_ms: Option<u64>,
@@ -208,17 +131,17 @@ fn listen_address(text: &str) -> Result<(IpAddr, Option<u16>), &'static str> {
 }
 
 impl Dev {
-    fn port(&self) -> u16 {
+    pub(super) fn port(&self) -> u16 {
         self.listen.1.or(self.port).unwrap_or(4566)
     }
 
-    fn timing(&self, wrong: &mut ConfigErrors) -> Timing {
+    pub(super) fn timing(&self, wrong: &mut ConfigErrors) -> Timing {
         timing(None, self.election_min_ms, self.election_max_ms, wrong)
     }
 
     /// Validates the flags.
     pub fn check(&self, wrong: &mut ConfigErrors) {
-        wrong.within("--port", self.port(), 1..=crate::cli::dev::PORT_MAX);
+        wrong.within("--port", self.port(), 1..=PORT_MAX);
         wrong.ensure(self.port.is_none_or(|port| port == self.port()), || {
             "--listen and --port name different ports".to_owned()
         });

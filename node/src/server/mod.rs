@@ -1,27 +1,29 @@
-//! The flags of `millrace server`. `settings.rs` turns them into a configuration.
+//! The flags of `millrace server`. `config.rs` turns them into a configuration.
 
 use std::path::PathBuf;
 
 use clap::Args;
 use serde::Deserialize;
 
-use super::access::AccessFlags;
-use super::cloudwatch::CloudWatchFlags;
-use super::firehose::FirehoseFlags;
-use super::gateways::GatewayFlags;
-use super::lambda::LambdaFlags;
-use super::oidc::OidcFlags;
-use super::quotas::QuotaFlags;
-use super::s3::S3Flags;
-use super::scaling::ScalingFlags;
+use crate::settings::access::AccessFlags;
+use crate::settings::cloudwatch::CloudWatchFlags;
+use crate::settings::firehose::FirehoseFlags;
+use crate::settings::gateways::GatewayFlags;
+use crate::settings::lambda::LambdaFlags;
+use crate::settings::oidc::OidcFlags;
+use crate::settings::quotas::QuotaFlags;
+use crate::settings::s3::S3Flags;
+use crate::settings::scaling::ScalingFlags;
 
 mod addresses;
+mod config;
 mod file;
 mod security;
-mod settings;
 mod tier;
 
 pub use security::secure;
+
+pub use crate::settings::api_tls::secure_clients;
 
 /// Flags of `server`; each is also an environment variable and a key of the configuration file.
 #[derive(Args, Debug, Default, Deserialize)]

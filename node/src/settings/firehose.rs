@@ -30,7 +30,7 @@ pub struct FirehoseFlags {
 
 impl FirehoseFlags {
     /// Fills unset settings from `file`.
-    pub(super) fn or(self, file: FirehoseFlags) -> FirehoseFlags {
+    pub(crate) fn or(self, file: FirehoseFlags) -> FirehoseFlags {
         FirehoseFlags {
             interval_max_seconds: self.interval_max_seconds.or(file.interval_max_seconds),
             retention_seconds: self.retention_seconds.or(file.retention_seconds),
@@ -38,7 +38,7 @@ impl FirehoseFlags {
     }
 
     /// The settings, with the same endpoints as SNS. The binary adds the formats.
-    pub(super) fn resolve(&self, sns: &SnsConfig) -> FirehoseConfig {
+    pub(crate) fn resolve(&self, sns: &SnsConfig) -> FirehoseConfig {
         let (usual, span) =
             (FirehoseConfig::default(), |seconds: u32| Duration::from_secs(seconds.into()));
         FirehoseConfig {

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf, absolute};
 use rustix::fs::{Access, access};
 
 /// The absolute path of an executable. A bare name is looked up on the `PATH`.
-pub(super) fn find(program: &Path) -> Option<PathBuf> {
+pub(crate) fn find(program: &Path) -> Option<PathBuf> {
     let directories = match program.components().count() {
         1 => split_paths(&var_os("PATH")?).collect(),
         _ => vec![PathBuf::new()],

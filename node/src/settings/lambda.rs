@@ -21,12 +21,12 @@ pub struct LambdaFlags {
 
 impl LambdaFlags {
     /// Fills unset settings from `file`.
-    pub(super) fn or(self, file: LambdaFlags) -> LambdaFlags {
+    pub(crate) fn or(self, file: LambdaFlags) -> LambdaFlags {
         LambdaFlags { retry_seconds: self.retry_seconds.or(file.retry_seconds) }
     }
 
     /// The settings, with the same function URLs as SNS.
-    pub(super) fn resolve(&self, sns: &SnsConfig) -> LambdaConfig {
+    pub(crate) fn resolve(&self, sns: &SnsConfig) -> LambdaConfig {
         LambdaConfig {
             functions: sns.gateways.functions.clone(),
             retry_seconds: self.retry_seconds,

@@ -34,7 +34,7 @@ pub struct S3Flags {
 
 impl S3Flags {
     /// Fills unset settings from `file`.
-    pub(super) fn or(self, file: S3Flags) -> S3Flags {
+    pub(crate) fn or(self, file: S3Flags) -> S3Flags {
         S3Flags {
             s3_endpoint: self.s3_endpoint.or(file.s3_endpoint),
             s3_region: self.s3_region.or(file.s3_region),
@@ -44,7 +44,7 @@ impl S3Flags {
     }
 
     /// Validates the flags, and reads the credentials. An empty string means unset.
-    pub(super) fn checked(&self, wrong: &mut ConfigErrors) -> S3Config {
+    pub(crate) fn checked(&self, wrong: &mut ConfigErrors) -> S3Config {
         let store = match self.s3_endpoint.as_deref() {
             None | Some("") => Ok(StoreConfig::None),
             Some(endpoint) => {

@@ -51,7 +51,7 @@ pub struct AccessFlags {
 
 impl AccessFlags {
     /// Fills unset settings from `file`.
-    pub(super) fn or(self, file: AccessFlags) -> AccessFlags {
+    pub(crate) fn or(self, file: AccessFlags) -> AccessFlags {
         AccessFlags {
             trusted_proxies: self.trusted_proxies.or(file.trusted_proxies),
             auth: self.auth.or(file.auth),
@@ -61,7 +61,7 @@ impl AccessFlags {
     }
 
     /// One of the root's current keys. Without any, access control is off and a placeholder works.
-    pub(super) fn root_key(&self) -> anyhow::Result<(String, String)> {
+    pub(crate) fn root_key(&self) -> anyhow::Result<(String, String)> {
         match (given(&self.root_credentials_file), variable(ROOT_KEY_ID), variable(ROOT_SECRET)) {
             (Some(path), ..) => read_keys(&path)?.pop_first().context("the root has no key"),
             (None, Some(id), Some(secret)) => checked_key(&id, &secret),
@@ -70,7 +70,7 @@ impl AccessFlags {
     }
 
     /// Loads the root's credentials and opens the audit log.
-    pub(super) fn open(&self, default: Mode) -> anyhow::Result<AccessConfig> {
+    pub(crate) fn open(&self, default: Mode) -> anyhow::Result<AccessConfig> {
         let mode = self.auth.unwrap_or(default);
         let root = Arc::<RootKeys>::default();
         match (given(&self.root_credentials_file), variable(ROOT_KEY_ID), variable(ROOT_SECRET)) {

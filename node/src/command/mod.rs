@@ -1,0 +1,68 @@
+//! The top level of the command line. It joins the commands of several crates.
+
+use clap::{Parser, Subcommand};
+use node_cli::telemetry::LogFormat;
+use node_core::config::errors::ConfigErrors;
+
+use crate::dev::Dev;
+use crate::server::Server;
+
+pub mod functions;
+
+/// More threads than any machine has processors.
+const WORKER_THREADS_MAX: usize = 1024;
+
+/// Millrace: a replicated messaging cluster that speaks AWS's wire protocols.
+#[derive(Parser, Debug)]
+#[command(name = "millrace", version)]
+pub struct Cli {
+    /// Log format. Logs go to standard error.
+    #[arg(long, env = "MILLRACE_LOG_FORMAT", value_enum, default_value_t, global = true)]
+    #[arg(help_heading = "Process")]
+    pub log_format: LogFormat,
+    /// Number of threads that serve requests [default: half the CPUs].
+    #[arg(long, env = "MILLRACE_WORKER_THREADS", global = true)]
+    #[arg(help_heading = "Process")]
+    pub worker_threads: Option<usize>,
+    /// The subcommand.
+    #[command(subcommand)]
+    pub command: Command,
+}
+
+impl Cli {
+    /// The requested number of threads.
+    pub fn threads(&self, wrong: &mut ConfigErrors) -> Option<usize> {
+        let threads =
+            wrong.within("--worker-threads", self.worker_threads?, 1..=WORKER_THREADS_MAX);
+        Some(threads.clamp(1, WORKER_THREADS_MAX))
+    }
+}
+
+/// The subcommand.
+#[derive(Subcommand, Debug)]
+#[expect(clippy::large_enum_variant, reason = "a process has one")]
+pub enum Command {
+    /// Run a three-node cluster in this process, for development and CI.
+    Dev(Dev),
+    /// Run one node of a cluster.
+    Server(Box<Server>),
+    /// Manage and invoke Lambda functions, show their logs, or run them on this machine.
+    #[command(visible_alias = "functions")]
+    Function(node_cli::access::Flags<functions::Command>),
+    /// Query the records of streams with SQL.
+    ///
+    /// Each stream is a table with the columns shard, sequence_number, partition_key, arrived and
+    /// data. The dialect is SQLite's.
+    Sql(node_sql::Flags),
+    /// Install Apache Flink, or run the cluster's analytics applications.
+    #[command(subcommand)]
+    Flink(node_flink::Command),
+    /// The commands that run no node.
+    #[command(flatten)]
+    Client(node_cli::Command),
+    /// Print a script that makes a shell complete commands and flags.
+    Completions {
+        /// The shell.
+        shell: node_cli::help::Shell,
+    },
+}
