@@ -4,11 +4,10 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use anyhow::Context;
-use clap::{CommandFactory, FromArgMatches};
+use clap::CommandFactory;
 use node::command::{Cli, Command};
 use node_cli::telemetry::watchdog::Reporter;
 use node_client::stop_on_signal;
-use node_core::config::Limits;
 use node_core::config::errors::ConfigErrors;
 use raft::env::Env;
 use raft::env::real::{LinuxHost, Watchdog};
@@ -21,8 +20,13 @@ use tokio_util::sync::CancellationToken;
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
-    let matches = node_cli::help::with_examples(Cli::command()).get_matches();
-    let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
+    let cli = match Cli::load(&Vec::from_iter(std::env::args_os())) {
+        Ok(cli) => cli,
+        Err(error) => match error.downcast::<clap::Error>() {
+            Ok(usage) => usage.exit(),
+            Err(error) => return ExitCode::from(node_client::report(&error)),
+        },
+    };
     let mut wrong = ConfigErrors::default();
     node_cli::telemetry::start(cli.log_format, &mut wrong);
     let threads = cli.threads(&mut wrong).unwrap_or_else(worker_threads);
@@ -117,9 +121,7 @@ async fn execute(
     let formats = Arc::new(node_formats::AllFormats);
     match command {
         Command::Dev(dev) => {
-            let mut limits = Limits::default();
-            limits.fit_descriptors(descriptors / usize::from(node::dev::NODES));
-            node::dev::run(dev, formats, limits, env, stop_on_signal()?).await
+            node::dev::run(dev, formats, descriptors, env, stop_on_signal()?).await
         }
         Command::Server(server) => {
             if let Some(level) = server.level_max {

@@ -1,6 +1,7 @@
 //! The examples in `--help`, and shell completions.
 
 use clap::Command;
+use clap::builder::StyledStr;
 pub use clap_complete::Shell;
 
 /// One command on each line. Indented lines continue it.
@@ -22,9 +23,19 @@ pub fn print_completions(shell: Shell, mut root: Command) {
     print!("{}", String::from_utf8_lossy(&script));
 }
 
-fn add_examples(parent: &str, command: Command) -> Command {
+fn add_examples(parent: &str, mut command: Command) -> Command {
     let path = format!("{parent}{} ", command.get_name());
-    command.after_help(section(examples(&path))).mut_subcommands(|it| add_examples(&path, it))
+    let examples = section(examples(&path));
+    let with = |note: Option<&StyledStr>| match note {
+        Some(note) => format!("{examples}\n\n{note}"),
+        None => examples.clone(),
+    };
+    let short = with(command.get_after_help());
+    if let Some(note) = command.get_after_long_help() {
+        let long = with(Some(note));
+        command = command.after_long_help(long);
+    }
+    command.after_help(short).mut_subcommands(|it| add_examples(&path, it))
 }
 
 fn examples(path: &str) -> impl Iterator<Item = &'static str> {

@@ -1,13 +1,18 @@
 //! The top level of the command line. It joins the commands of several crates.
 
-use clap::{Parser, Subcommand};
+use std::ffi::OsString;
+use std::path::PathBuf;
+
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use node_cli::telemetry::LogFormat;
 use node_core::config::errors::ConfigErrors;
 
 use crate::dev::Dev;
-use crate::server::Server;
+use crate::server::{Server, file};
 
 pub mod functions;
+#[cfg(test)]
+mod tests;
 
 /// More threads than any machine has processors.
 const WORKER_THREADS_MAX: usize = 1024;
@@ -30,6 +35,23 @@ pub struct Cli {
 }
 
 impl Cli {
+    /// Parses the arguments, the variables and a server's configuration file.
+    ///
+    /// # Errors
+    /// A [`clap::Error`] for invalid arguments and for `--help`. Another error for the file.
+    pub fn load(arguments: &[OsString]) -> anyhow::Result<Cli> {
+        let root = node_cli::help::with_examples(Cli::command());
+        let mut matches = root.try_get_matches_from(arguments)?;
+        if let Some(given) = matches.subcommand_matches("server")
+            && let Some(path) = given.get_one::<PathBuf>("config")
+        {
+            let defaults = file::read(path, given)?;
+            let root = Cli::command().mut_subcommand("server", |it| file::apply(it, defaults));
+            matches = root.try_get_matches_from(arguments)?;
+        }
+        Ok(Cli::from_arg_matches(&matches)?)
+    }
+
     /// The requested number of threads.
     pub fn threads(&self, wrong: &mut ConfigErrors) -> Option<usize> {
         let threads =

@@ -62,7 +62,7 @@ impl<'a> Cluster<'a> {
             self.start_runners()?;
         }
         if let Some(init) = &self.init {
-            let (id, secret) = self.setup.dev.access.root_key()?;
+            let (id, secret) = self.setup.dev.shared.access.root_key()?;
             init.init(&self.setup.endpoint(), "us-east-1", &id, &secret)
                 .await
                 .context("cannot apply the file of --init")?;
@@ -181,7 +181,7 @@ impl<'a> Cluster<'a> {
     /// The runners wait for the first function and the first application.
     fn start_runners(&mut self) -> anyhow::Result<()> {
         let Setup { dev, data, env, .. } = self.setup;
-        let (access, stop) = (dev.access.clone(), self.stop.child_token());
+        let (access, stop) = (dev.shared.access.clone(), self.stop.child_token());
         let key: KeySource =
             Arc::new(move || access.root_key().map(|(id, secret)| (id, secret, None)));
         let target = Target::at(self.setup.endpoint().parse()?);

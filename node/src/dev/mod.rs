@@ -11,13 +11,11 @@ use futures::FutureExt;
 use futures::future::BoxFuture;
 use node_cli::resources::Declarations;
 use node_core::access::Mode;
-use node_core::config::Limits;
 use node_core::config::errors::ConfigErrors;
+use node_core::config::{HttpOptions, Limits};
 use node_core::edge::http::{Port, Stop, relay};
 use raft::env::{Acceptor, Env};
 use tokio_util::sync::CancellationToken;
-
-use crate::settings::master_keys::master_keys;
 
 mod cluster;
 mod data;
@@ -33,22 +31,24 @@ use routes::Routes;
 use setup::Setup;
 
 /// How many nodes run in the process.
-pub const NODES: u16 = 3;
+const NODES: u16 = 3;
 /// How many resets, stops and starts may wait for their turn.
 const ORDERS_MAX: usize = 16;
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
-/// Runs until `stop`. Each node gets these `limits`.
+/// Runs until `stop`. The nodes share the process's file `descriptors`.
 ///
 /// # Errors
 /// If a node cannot start or fails.
 pub fn run(
     dev: Dev,
     formats: Arc<dyn Formats>,
-    limits: Limits,
+    descriptors: usize,
     env: Env,
     stop: CancellationToken,
 ) -> BoxFuture<'static, anyhow::Result<()>> {
+    let mut limits = dev.shared.limits();
+    limits.fit_descriptors(descriptors / usize::from(NODES));
     Box::pin(live(dev, formats, limits, env, stop.child_token()))
 }
 
@@ -59,9 +59,9 @@ async fn live(
     env: Env,
     stop: CancellationToken,
 ) -> anyhow::Result<()> {
-    let access = dev.access.open(Mode::Off)?;
+    let access = dev.shared.access.open()?;
     let mut wrong = ConfigErrors::default();
-    let master_keys = master_keys(dev.master_key_file.as_deref(), &mut wrong);
+    let (master_keys, mut http) = (dev.shared.master_keys(&mut wrong), dev.shared.http(&mut wrong));
     wrong.end()?;
     let init = dev.init.as_deref().map(Declarations::read).transpose()?;
     let (net, listeners) =
@@ -70,12 +70,13 @@ async fn live(
     let directory = dev.data_dir.as_deref().unwrap_or(Path::new("millrace-dev"));
     let data = DataDir::open((!dev.ephemeral).then_some(directory), &env)?;
     tracing::info!(data = %data.path.display(), "starting three nodes");
-    let (tls, certificate) = setup::certify(&env, dev.api_tls_dir.clone(), &data.path)?;
+    let (tls, certificate) = setup::certify(&env, http.tls.dir.take(), &data.path)?;
+    http.tls.server = Some(tls.clone());
     let (sender, orders) = tokio::sync::mpsc::channel(ORDERS_MAX);
     let routes = Arc::new(Routes {
         env: env.clone(),
         access: access.clone(),
-        endpoints: (0..NODES).map(|index| endpoint(&dev, index)).collect(),
+        endpoints: (0..NODES).map(|index| endpoint(&dev, &http, index)).collect(),
         orders: sender,
         state: Default::default(),
     });
@@ -87,7 +88,7 @@ async fn live(
         let answer = move |request| routes.clone().answer(index, request).boxed();
         tokio::spawn(relay::serve(port, closing.clone(), Arc::new(answer)));
     }
-    let setup = Setup { dev, env, data, access, master_keys, formats, limits, tls };
+    let setup = Setup { dev, env, data, access, master_keys, formats, limits, http };
     let mut cluster = Cluster::new(&setup, init, &routes, stop.clone());
     let serving = async {
         cluster.start().await?;
@@ -106,12 +107,12 @@ async fn until(mut is_so: impl FnMut() -> bool) {
 }
 
 /// The URL of a node, as users see it.
-fn endpoint(dev: &Dev, index: u16) -> String {
+fn endpoint(dev: &Dev, http: &HttpOptions, index: u16) -> String {
     let mut address = ports::address(dev.port(), 0, index);
     if !dev.listen.0.is_unspecified() {
         address.set_ip(dev.listen.0);
     }
-    let public = dev.public_url.as_ref().filter(|_| index == 0);
+    let public = http.public_url.as_ref().filter(|_| index == 0);
     public.map_or_else(|| format!("http://{address}"), ToString::to_string)
 }
 

@@ -9,13 +9,10 @@ use node_core::access::{AccessConfig, Mode};
 use node_core::admission::Marks;
 use node_core::config::errors::ConfigErrors;
 use node_core::config::{
-    ApiTls, CHECKPOINT_BYTES, Config, HttpOptions, Limits, PARK_AFTER, Partitions, PeerSecurity,
+    CHECKPOINT_BYTES, Config, HttpOptions, Limits, PARK_AFTER, Partitions, PeerSecurity,
     REPLACE_AFTER,
 };
-use node_firehose::FirehoseConfig;
-use node_s3::{Directory, S3Config, StoreConfig};
-use node_sns::config::{Gateways, Signatures, SnsConfig};
-use node_sts::StsConfig;
+use node_s3::{Directory, StoreConfig};
 use raft::env::Env;
 use raft::env::encryption::MasterKeys;
 use raft::env::tls::ServerTls;
@@ -29,7 +26,7 @@ use super::data::DataDir;
 use super::ports::address;
 use super::{Dev, NODES};
 use crate::ServicesConfig;
-use crate::settings::api_tls;
+use crate::settings::{api_tls, ffmpeg};
 
 /// The file of the certificate that clients see.
 const CERTIFICATE: &str = "tls.crt";
@@ -47,7 +44,7 @@ pub(super) struct Setup {
     pub(super) master_keys: Option<MasterKeys>,
     pub(super) formats: Arc<dyn Formats>,
     pub(super) limits: Limits,
-    pub(super) tls: Arc<ServerTls>,
+    pub(super) http: HttpOptions,
 }
 
 impl Setup {
@@ -68,52 +65,21 @@ impl Setup {
 
     /// The nodes share the inbox, and the limits of calls to functions.
     pub(super) fn services(&self) -> anyhow::Result<ServicesConfig> {
-        let dev = &self.dev;
-        let sns = SnsConfig {
-            private_endpoints: true,
-            signatures: Signatures {
-                unsigned_for_queues: dev.unsigned_queue_notifications,
-                cryptography: None,
-            },
-            gateways: Gateways {
-                inbox: Some(Arc::default()),
-                ..dev.gateways.clone().checked(&mut ConfigErrors::default())
-            },
-        };
-        Ok(ServicesConfig {
-            admin: node_admin::AdminConfig { is_dev: true },
-            sqs: node_sqs::SqsConfig { skips_cooldowns: dev.no_cooldowns },
-            scaling: dev.scaling.checked(&mut ConfigErrors::default()).or_processes(),
-            cloudwatch: dev.cloudwatch.resolve(),
-            logs: dev.cloudwatch.logs(),
-            firehose: FirehoseConfig {
-                formats: self.formats.clone(),
-                ..dev.firehose.resolve(&sns)
-            },
-            lambda: dev.lambda.resolve(&sns),
-            analytics: Default::default(),
-            sns,
-            s3: self.s3()?,
-            video: node_video::VideoConfig {
-                ffmpeg: crate::settings::ffmpeg::find("ffmpeg".as_ref()),
-            },
-            sts: StsConfig {
-                private_endpoints: true,
-                private_issuer: dev.oidc.checked(&mut ConfigErrors::default()),
-            },
-            ..ServicesConfig::default()
-        })
-    }
-
-    /// Without `--s3-endpoint`, the nodes share a directory.
-    fn s3(&self) -> anyhow::Result<S3Config> {
-        let mut config = self.dev.s3.checked(&mut ConfigErrors::default());
-        if let StoreConfig::None = config.store {
+        // `Dev::check` has reported the errors.
+        let mut services = self.dev.shared.services(true, &mut ConfigErrors::default());
+        services.admin.is_dev = true;
+        services.sqs.skips_cooldowns = self.dev.no_cooldowns;
+        services.sns.gateways.inbox = Some(Arc::default());
+        services.scaling = services.scaling.or_processes();
+        services.firehose.formats = self.formats.clone();
+        services.video.ffmpeg = ffmpeg::find("ffmpeg".as_ref());
+        // Without `--s3-endpoint`, the nodes share a directory.
+        if let StoreConfig::None = services.s3.store {
             let store = Directory::open(self.data.s3(), &self.env);
-            config.store =
+            services.s3.store =
                 StoreConfig::Custom(Arc::new(store.context("cannot open the S3 directory")?));
         }
-        Ok(config)
+        Ok(services)
     }
 
     pub(super) fn config(&self, index: u16) -> Config {
@@ -136,7 +102,7 @@ impl Setup {
             await_restore: false,
             keeps_journal: true,
             park_after: PARK_AFTER,
-            timing: self.dev.timing(&mut ConfigErrors::default()),
+            timing: self.dev.shared.timing.checked(&mut ConfigErrors::default()),
             wal: WalOptions {
                 segment_bytes: SEGMENT_BYTES,
                 live_segments_budget: LIVE_SEGMENTS,
@@ -147,16 +113,8 @@ impl Setup {
             snapshots: SnapshotOptions::default(),
             scrub: ScrubOptions::default(),
             marks: Marks::default(),
-            limits: Limits {
-                service_metrics: self.dev.service_metrics.unwrap_or(true),
-                quotas: self.dev.quotas.resolve(),
-                ..self.limits
-            },
-            http: HttpOptions {
-                public_url: self.dev.public_url.clone(),
-                tls: ApiTls { server: Some(self.tls.clone()), ..ApiTls::default() },
-                ..HttpOptions::default()
-            },
+            limits: self.limits,
+            http: self.http.clone(),
             access: self.access.clone(),
             peer_security: PeerSecurity::default(),
         }
@@ -170,8 +128,7 @@ pub(super) fn certify(
     given: Option<PathBuf>,
     data_dir: &Path,
 ) -> anyhow::Result<(Arc<ServerTls>, PathBuf)> {
-    // An empty string in an environment variable means unset.
-    if let Some(directory) = given.filter(|directory| !directory.as_os_str().is_empty()) {
+    if let Some(directory) = given {
         return Ok((api_tls::open(env, &directory)?, directory.join(CERTIFICATE)));
     }
     let (tls, certificate) = api_tls::make(None)?;

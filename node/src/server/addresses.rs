@@ -1,52 +1,60 @@
-//! A node's listen, advertised and seed addresses.
+//! Where a node listens, and how it finds its cluster.
 
+use clap::Args;
 use node_cluster::cluster::bootstrap_policy::BootstrapPolicy;
 use node_core::config::errors::{ConfigErrors, host_and_port};
 
-use super::Server;
-
-/// The resolved address settings.
+#[derive(Args, Debug)]
+#[group(skip)]
+#[command(next_help_heading = "Network")]
 pub(super) struct Addresses {
+    /// Listen address for the AWS API.
+    #[arg(long, env = "MILLRACE_LISTEN", value_name = "HOST:PORT", default_value = "0.0.0.0:4566")]
     pub(super) listen: String,
+    /// Listen address for other nodes and operator commands.
+    #[arg(long, env = "MILLRACE_PEER_LISTEN", value_name = "HOST:PORT")]
+    #[arg(default_value = "0.0.0.0:4567")]
     pub(super) peer_listen: String,
+    /// Listen address for health checks, metrics and status.
+    #[arg(long, env = "MILLRACE_ADMIN_LISTEN", value_name = "HOST:PORT")]
+    #[arg(default_value = "0.0.0.0:4568")]
     pub(super) admin_listen: String,
-    /// The host by which others reach this node.
-    pub(super) advertise: String,
+    /// Host name or IP address that other nodes use to reach this one [default: the host of
+    /// --peer-listen].
+    #[arg(long, env = "MILLRACE_ADVERTISE", value_name = "HOST")]
+    advertise: Option<String>,
+    /// Comma-separated peer addresses of some of the cluster's nodes.
+    #[arg(long, env = "MILLRACE_SEEDS", value_name = "HOST:PORT", value_delimiter = ',')]
     pub(super) seeds: Vec<String>,
-    /// How many nodes bootstrap a cluster together. `None` if this node only joins one.
-    pub(super) bootstrap_expect: Option<usize>,
+    /// Number of nodes that bootstrap a new cluster together.
+    ///
+    /// Use the same value on each. It is ignored once the node belongs to a cluster [default: 1
+    /// without --seeds; with --seeds, the node only joins].
+    #[arg(long, env = "MILLRACE_BOOTSTRAP_EXPECT", value_name = "NODES")]
+    bootstrap_expect: Option<usize>,
+    /// Only join the cluster at --seeds; never bootstrap one.
+    #[arg(long, env = "MILLRACE_JOIN")]
+    join: bool,
 }
 
 impl Addresses {
-    pub(super) fn of(given: &Server, wrong: &mut ConfigErrors) -> Addresses {
-        let or = |address: &Option<String>, usual: &str| {
-            address.clone().unwrap_or_else(|| usual.to_owned())
+    /// Returns the host by which others reach this node, and how many nodes bootstrap a cluster
+    /// together. That number is `None` if this node only joins one.
+    pub(super) fn checked(&self, wrong: &mut ConfigErrors) -> (String, Option<usize>) {
+        wrong.address("--listen", &self.listen);
+        wrong.address("--peer-listen", &self.peer_listen);
+        wrong.address("--admin-listen", &self.admin_listen);
+        let advertise = self.advertise.as_deref().unwrap_or(host_of(&self.peer_listen));
+        let is_unspecified = check_advertised(advertise, &self.seeds, wrong);
+        let policy = BootstrapPolicy {
+            join: self.join,
+            expect: self.bootstrap_expect,
+            seeds: &self.seeds,
+            advertise,
+            peer_listen: &self.peer_listen,
         };
-        let listen = or(&given.listen, "0.0.0.0:4566");
-        let peer_listen = or(&given.peer_listen, "0.0.0.0:4567");
-        let admin_listen = or(&given.admin_listen, "0.0.0.0:4568");
-        wrong.address("--listen", &listen);
-        wrong.address("--peer-listen", &peer_listen);
-        wrong.address("--admin-listen", &admin_listen);
-        let seeds = given.seeds.clone().unwrap_or_default();
-        let advertise = or(&given.advertise, host_of(&peer_listen));
-        let is_unspecified = check_advertised(&advertise, &seeds, wrong);
-        let founding = BootstrapPolicy {
-            join: given.join.unwrap_or(false),
-            expect: given.bootstrap_expect,
-            seeds: &seeds,
-            advertise: &advertise,
-            peer_listen: &peer_listen,
-        };
-        let bootstrap_expect = founding.expected(wrong);
-        Addresses {
-            listen,
-            peer_listen,
-            admin_listen,
-            advertise: if is_unspecified { "127.0.0.1".to_owned() } else { advertise },
-            seeds,
-            bootstrap_expect,
-        }
+        let host = if is_unspecified { "127.0.0.1" } else { advertise };
+        (host.to_owned(), policy.expected(wrong))
     }
 }
 

@@ -1,26 +1,73 @@
-//! How a node authenticates to its peers.
+//! How a node authenticates to its peers, and what it requires of clients.
 
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use anyhow::Context;
+use clap::Args;
 use node_core::config::errors::ConfigErrors;
-use node_core::config::{Config, PeerSecurity};
+use node_core::config::{Config, HttpOptions, PeerSecurity};
 use raft::env::Env;
 use raft::env::tls::{SecureNet, Side};
 
-use super::Server;
+use crate::settings::Shared;
 
-/// Resolves peer security. Running an unauthenticated cluster requires an explicit opt-in.
-pub(super) fn peer_security(given: &Server, wrong: &mut ConfigErrors) -> PeerSecurity {
-    let tls_dir = given.peer_tls_dir.clone().filter(|dir| !dir.as_os_str().is_empty());
-    let insecure = given.insecure_peers.unwrap_or(false);
-    wrong.ensure(tls_dir.is_some() || insecure, || {
-        "--peer-tls-dir is missing; create certificates with `millrace certs`. To run without \
-         TLS, use --insecure-peers. Anyone who can connect to --peer-listen can then read and \
-         change everything"
-            .to_owned()
-    });
-    PeerSecurity { tls_dir, insecure, open_metrics: given.open_metrics.unwrap_or(false) }
+#[derive(Args, Debug)]
+#[group(skip)]
+#[command(next_help_heading = "Security")]
+pub(super) struct Security {
+    /// Directory with this node's certificate for mutual TLS, from `millrace certs`.
+    ///
+    /// It holds ca.crt, tls.crt and tls.key. Changed files are reloaded automatically.
+    #[arg(long, env = "MILLRACE_PEER_TLS_DIR", value_name = "DIR")]
+    peer_tls_dir: Option<PathBuf>,
+    /// Accept nodes and operators without certificates. Anyone who can connect to --peer-listen can
+    /// then read and change everything.
+    ///
+    /// With --peer-tls-dir, TLS is still used with peers that support it.
+    #[arg(long, env = "MILLRACE_INSECURE_PEERS")]
+    insecure_peers: bool,
+    /// Reject plain HTTP requests to the AWS API.
+    #[arg(long, env = "MILLRACE_API_TLS_REQUIRED")]
+    api_tls_required: bool,
+    /// Serve metrics to clients without a certificate.
+    #[arg(long, env = "MILLRACE_OPEN_METRICS")]
+    open_metrics: bool,
+    /// Build queue URLs from the Forwarded header, or from X-Forwarded-Proto, -Host, -Port and
+    /// -Prefix. Use only behind a proxy that sets or removes these headers.
+    #[arg(long, env = "MILLRACE_TRUST_FORWARDED", help_heading = "Network")]
+    trust_forwarded: bool,
+    /// Comma-separated origins that may read responses in a browser, such as
+    /// `https://app.example.com`.
+    #[arg(long, env = "MILLRACE_CORS_ORIGINS", value_name = "ORIGIN")]
+    #[arg(value_delimiter = ',', default_value = "*", help_heading = "Network")]
+    cors_origins: Vec<String>,
+}
+
+impl Security {
+    /// A cluster without authentication requires an explicit opt-in.
+    pub(super) fn peers(&self, wrong: &mut ConfigErrors) -> PeerSecurity {
+        let tls_dir = self.peer_tls_dir.clone().filter(|dir| !dir.as_os_str().is_empty());
+        wrong.ensure(tls_dir.is_some() || self.insecure_peers, || {
+            "--peer-tls-dir is missing; create certificates with `millrace certs`. To run without \
+             TLS, use --insecure-peers. Anyone who can connect to --peer-listen can then read and \
+             change everything"
+                .to_owned()
+        });
+        PeerSecurity { tls_dir, insecure: self.insecure_peers, open_metrics: self.open_metrics }
+    }
+
+    pub(super) fn http(&self, shared: &Shared, wrong: &mut ConfigErrors) -> HttpOptions {
+        let mut http = shared.http(wrong);
+        wrong.ensure(!self.api_tls_required || http.tls.dir.is_some(), || {
+            "--api-tls-required needs --api-tls-dir: clients cannot verify a self-signed certificate"
+                .to_owned()
+        });
+        http.tls.required = self.api_tls_required;
+        http.trusts_forwarded = self.trust_forwarded;
+        http.origins = self.cors_origins.clone().into();
+        http
+    }
 }
 
 /// Loads the node's certificates, and reloads them when their files change.

@@ -8,58 +8,45 @@ use std::time::Duration;
 use anyhow::{Context, bail, ensure};
 use clap::Args;
 use node_core::access::{AccessConfig, AuditLog, Mode, RootKeys};
-use serde::Deserialize;
 
 /// These have no flags, because other users of a machine can see a process's arguments.
 const ROOT_KEY_ID: &str = "MILLRACE_ROOT_ACCESS_KEY_ID";
 const ROOT_SECRET: &str = "MILLRACE_ROOT_SECRET_ACCESS_KEY";
 const RELOAD_INTERVAL: Duration = Duration::from_millis(500);
 
-/// Flags for access control. In the configuration file they are in the table `access`.
-#[derive(Args, Clone, Debug, Default, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct AccessFlags {
-    /// Access control for the AWS API. `enforce` checks signatures and policies, `audit` only logs
-    /// what it would deny, and `off` accepts any credentials [default: enforce for server, off for
-    /// dev].
+#[derive(Args, Clone, Debug)]
+#[group(id = "access")]
+#[command(next_help_heading = "Security")]
+pub(crate) struct AccessFlags {
+    /// Access control for the AWS API.
+    ///
+    /// `enforce` checks signatures and policies, `audit` only logs what it would deny, and `off`
+    /// accepts any credentials.
     #[arg(
         long,
         env = "MILLRACE_AUTH",
         value_name = "off|audit|enforce",
-        help_heading = "Security"
+        default_value = "enforce"
     )]
-    auth: Option<Mode>,
-    /// File with the root's credentials, one ACCESS_KEY_ID:SECRET on each line. Changes are
-    /// reloaded automatically [default: the variables MILLRACE_ROOT_ACCESS_KEY_ID and
+    auth: Mode,
+    /// File with the root's credentials, one ACCESS_KEY_ID:SECRET on each line.
+    ///
+    /// Changes are reloaded automatically [default: the variables MILLRACE_ROOT_ACCESS_KEY_ID and
     /// MILLRACE_ROOT_SECRET_ACCESS_KEY].
-    #[arg(long, env = "MILLRACE_ROOT_CREDENTIALS_FILE", help_heading = "Security")]
+    #[arg(long, env = "MILLRACE_ROOT_CREDENTIALS_FILE", value_name = "FILE")]
     root_credentials_file: Option<PathBuf>,
-    /// File to append denials and management calls to, as JSON lines in CloudTrail's format. Use -
-    /// for standard output [default: only `millrace events` has them].
-    #[arg(long, env = "MILLRACE_AUDIT_LOG", help_heading = "Security")]
+    /// File to append denials and management calls to. Use - for standard output.
+    ///
+    /// It gets JSON lines in CloudTrail's format [default: only `millrace events` has them].
+    #[arg(long, env = "MILLRACE_AUDIT_LOG", value_name = "FILE")]
     audit_log: Option<PathBuf>,
     /// Comma-separated networks of proxies, such as 10.0.8.0/24. For their requests, policies take
     /// aws:SourceIp and aws:SecureTransport from X-Forwarded-For and -Proto [default: none].
-    #[arg(
-        long,
-        env = "MILLRACE_TRUSTED_PROXIES",
-        value_delimiter = ',',
-        help_heading = "Security"
-    )]
-    trusted_proxies: Option<Vec<String>>,
+    #[arg(long, env = "MILLRACE_TRUSTED_PROXIES", value_name = "NETWORK", value_delimiter = ',')]
+    trusted_proxies: Vec<String>,
 }
 
 impl AccessFlags {
-    /// Fills unset settings from `file`.
-    pub(crate) fn or(self, file: AccessFlags) -> AccessFlags {
-        AccessFlags {
-            trusted_proxies: self.trusted_proxies.or(file.trusted_proxies),
-            auth: self.auth.or(file.auth),
-            root_credentials_file: self.root_credentials_file.or(file.root_credentials_file),
-            audit_log: self.audit_log.or(file.audit_log),
-        }
-    }
-
     /// One of the root's current keys. Without any, access control is off and a placeholder works.
     pub(crate) fn root_key(&self) -> anyhow::Result<(String, String)> {
         match (given(&self.root_credentials_file), variable(ROOT_KEY_ID), variable(ROOT_SECRET)) {
@@ -70,8 +57,8 @@ impl AccessFlags {
     }
 
     /// Loads the root's credentials and opens the audit log.
-    pub(crate) fn open(&self, default: Mode) -> anyhow::Result<AccessConfig> {
-        let mode = self.auth.unwrap_or(default);
+    pub(crate) fn open(&self) -> anyhow::Result<AccessConfig> {
+        let mode = self.auth;
         let root = Arc::<RootKeys>::default();
         match (given(&self.root_credentials_file), variable(ROOT_KEY_ID), variable(ROOT_SECRET)) {
             (Some(path), None, None) => {
@@ -99,7 +86,7 @@ impl AccessFlags {
                 .with_context(|| format!("cannot open --audit-log {}", path.display()))
         };
         let audit_log = given(&self.audit_log).map(open).transpose()?;
-        let networks = self.trusted_proxies.iter().flatten().filter(|network| !network.is_empty());
+        let networks = self.trusted_proxies.iter().filter(|network| !network.is_empty());
         let networks = networks.map(|network| {
             network.parse().with_context(|| {
                 format!("--trusted-proxies takes networks such as 10.0.8.0/24, not {network}")

@@ -2,52 +2,40 @@
 
 use std::time::Duration;
 
-use clap::Args;
+use clap::{Args, value_parser};
 use node_firehose::FirehoseConfig;
 use node_sns::config::SnsConfig;
-use serde::Deserialize;
 
-/// Flags for Firehose. In a configuration file they form the table `firehose`.
-#[derive(Args, Clone, Debug, Default, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct FirehoseFlags {
-    /// Caps the buffering intervals of all delivery streams, so that tests need not wait
-    /// [default: no cap].
+#[derive(Args, Clone, Debug)]
+#[group(id = "firehose")]
+#[command(next_help_heading = "Firehose")]
+pub(super) struct FirehoseFlags {
+    /// Cap on the buffering intervals of all delivery streams, so that tests need not wait.
     #[arg(
         long = "firehose-interval-max-seconds",
         env = "MILLRACE_FIREHOSE_INTERVAL_MAX_SECONDS",
-        help_heading = "Firehose"
+        value_name = "SECONDS"
     )]
     interval_max_seconds: Option<u32>,
-    /// Age at which a delivery stream drops records that it cannot deliver [default: 86400].
+    /// Age at which a delivery stream drops records that it cannot deliver.
     #[arg(
         long = "firehose-retention-seconds",
         env = "MILLRACE_FIREHOSE_RETENTION_SECONDS",
-        help_heading = "Firehose"
+        value_name = "SECONDS"
     )]
-    retention_seconds: Option<std::num::NonZeroU32>,
+    #[arg(default_value_t = FirehoseConfig::default().retention.as_secs())]
+    #[arg(value_parser = value_parser!(u64).range(1..=u64::from(u32::MAX)))]
+    retention_seconds: u64,
 }
 
 impl FirehoseFlags {
-    /// Fills unset settings from `file`.
-    pub(crate) fn or(self, file: FirehoseFlags) -> FirehoseFlags {
-        FirehoseFlags {
-            interval_max_seconds: self.interval_max_seconds.or(file.interval_max_seconds),
-            retention_seconds: self.retention_seconds.or(file.retention_seconds),
-        }
-    }
-
     /// The settings, with the same endpoints as SNS. The binary adds the formats.
-    pub(crate) fn resolve(&self, sns: &SnsConfig) -> FirehoseConfig {
-        let (usual, span) =
-            (FirehoseConfig::default(), |seconds: u32| Duration::from_secs(seconds.into()));
+    pub(super) fn resolve(&self, sns: &SnsConfig) -> FirehoseConfig {
         FirehoseConfig {
             private_endpoints: sns.private_endpoints,
-            interval_max: self.interval_max_seconds.map(span),
-            retention: self
-                .retention_seconds
-                .map_or(usual.retention, |seconds| span(seconds.get())),
-            ..usual
+            interval_max: self.interval_max_seconds.map(|max| Duration::from_secs(max.into())),
+            retention: Duration::from_secs(self.retention_seconds),
+            ..FirehoseConfig::default()
         }
     }
 }

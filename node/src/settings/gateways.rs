@@ -4,71 +4,53 @@ use clap::Args;
 use node_core::config::errors::ConfigErrors;
 use node_core::http_client::{Functions, is_http};
 use node_sns::config::{Gateways, Mail};
-use serde::Deserialize;
 
-/// Flags for external gateways. In a configuration file, they form the table `gateways`.
-#[derive(Args, Clone, Debug, Default, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[derive(Args, Clone, Debug)]
+#[group(id = "gateways")]
 #[command(next_help_heading = "Gateways")]
-pub struct GatewayFlags {
+pub(super) struct GatewayFlags {
     /// SMTP server for email subscriptions, such as `smtps://user:password@smtp.example.com`
     /// [default: no email; `dev` uses its inbox].
-    #[arg(long, env = "MILLRACE_SMTP_URL", hide_env_values = true)]
-    pub smtp_url: Option<String>,
+    #[arg(long, env = "MILLRACE_SMTP_URL", value_name = "URL")]
+    smtp_url: Option<String>,
     /// Sender address for emails, such as `Orders <orders@example.com>`.
-    #[arg(long, env = "MILLRACE_EMAIL_FROM")]
-    pub email_from: Option<String>,
+    #[arg(long, env = "MILLRACE_EMAIL_FROM", value_name = "ADDRESS")]
+    email_from: Option<String>,
     /// URL that receives SMS messages as JSON POST requests [default: no SMS; `dev` uses its
     /// inbox].
-    #[arg(long, env = "MILLRACE_SMS_GATEWAY", hide_env_values = true)]
-    pub sms_gateway: Option<String>,
+    #[arg(long, env = "MILLRACE_SMS_GATEWAY", value_name = "URL")]
+    sms_gateway: Option<String>,
     /// Comma-separated URLs of services that implement Lambda's Invoke API. Use NAME=URL for a
     /// single function. A URL with a path is used unchanged [default: none].
     #[arg(
         long,
         env = "MILLRACE_LAMBDA_ENDPOINT",
-        value_delimiter = ',',
-        value_name = "[NAME=]URL"
+        value_name = "[NAME=]URL",
+        value_delimiter = ','
     )]
-    pub lambda_endpoint: Option<Vec<String>>,
+    lambda_endpoint: Vec<String>,
     /// Comma-separated limits on a node's concurrent invocations of each function. Use NAME=CALLS
     /// for a single function. AWS's Runtime Interface Emulator needs 1 [default: 32 per
     /// subscription].
-    #[arg(
-        long,
-        env = "MILLRACE_LAMBDA_CONCURRENCY",
-        value_delimiter = ',',
-        value_name = "[NAME=]CALLS"
-    )]
-    pub lambda_concurrency: Option<Vec<String>>,
+    #[arg(long, env = "MILLRACE_LAMBDA_CONCURRENCY", value_name = "[NAME=]CALLS")]
+    #[arg(value_delimiter = ',')]
+    lambda_concurrency: Vec<String>,
     /// URL of Firebase Cloud Messaging [default: https://fcm.googleapis.com].
-    #[arg(long, env = "MILLRACE_FCM_ENDPOINT")]
-    pub fcm_endpoint: Option<String>,
+    #[arg(long, env = "MILLRACE_FCM_ENDPOINT", value_name = "URL")]
+    fcm_endpoint: Option<String>,
     /// URL of the Apple Push Notification service [default: Apple's production or sandbox service].
-    #[arg(long, env = "MILLRACE_APNS_ENDPOINT")]
-    pub apns_endpoint: Option<String>,
+    #[arg(long, env = "MILLRACE_APNS_ENDPOINT", value_name = "URL")]
+    apns_endpoint: Option<String>,
 }
 
 impl GatewayFlags {
-    /// Fills unset settings from `file`.
-    pub(crate) fn or(self, file: GatewayFlags) -> GatewayFlags {
-        GatewayFlags {
-            smtp_url: self.smtp_url.or(file.smtp_url),
-            email_from: self.email_from.or(file.email_from),
-            sms_gateway: self.sms_gateway.or(file.sms_gateway),
-            lambda_endpoint: self.lambda_endpoint.or(file.lambda_endpoint),
-            lambda_concurrency: self.lambda_concurrency.or(file.lambda_concurrency),
-            fcm_endpoint: self.fcm_endpoint.or(file.fcm_endpoint),
-            apns_endpoint: self.apns_endpoint.or(file.apns_endpoint),
-        }
-    }
-
     /// Validates the flags. An empty string in an environment variable means unset.
-    pub(crate) fn checked(self, wrong: &mut ConfigErrors) -> Gateways {
+    pub(super) fn checked(self, wrong: &mut ConfigErrors) -> Gateways {
         let mut url = |flag: &str, url: Option<String>| {
             let url = url.filter(|url| !url.is_empty())?;
+            // The error omits the URL, which may hold a password.
             wrong.ensure(is_http(&url), || {
-                format!("{flag} must be a URL such as https://example.com, not {url}")
+                format!("{flag} must be a URL such as https://example.com")
             });
             Some(url.trim_end_matches('/').to_owned())
         };
@@ -89,7 +71,7 @@ impl GatewayFlags {
             "--email-from must be an address such as Orders <orders@example.com>".to_owned()
         });
         let mut functions = Functions::default();
-        let places = self.lambda_endpoint.unwrap_or_default().into_iter();
+        let places = self.lambda_endpoint.into_iter();
         for place in places.filter(|place| !place.is_empty()) {
             wrong.ensure(functions.add_endpoint(&place).is_some(), || {
                 format!(
@@ -97,7 +79,7 @@ impl GatewayFlags {
                 )
             });
         }
-        let limits = self.lambda_concurrency.unwrap_or_default().into_iter();
+        let limits = self.lambda_concurrency.into_iter();
         for limit in limits.filter(|limit| !limit.is_empty()) {
             wrong.ensure(functions.add_limit(&limit).is_some(), || {
                 format!("--lambda-concurrency must be a limit such as 1 or orders=4, not {limit}")

@@ -1,35 +1,30 @@
 //! A node's flags for Lambda.
 
 use clap::Args;
-use node_lambda::LambdaConfig;
+use node_lambda::{LambdaConfig, RETRY_SECONDS};
 use node_sns::config::SnsConfig;
-use serde::Deserialize;
 
-/// Flags for Lambda. In a configuration file they form the table `lambda`.
-#[derive(Args, Clone, Debug, Default, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct LambdaFlags {
+#[derive(Args, Clone, Debug)]
+#[group(id = "lambda")]
+#[command(next_help_heading = "Lambda")]
+pub(super) struct LambdaFlags {
     /// Delay before the first retry of an asynchronous invocation. The second retry waits twice as
-    /// long [default: 60].
+    /// long.
     #[arg(
         long = "function-retry-seconds",
         env = "MILLRACE_FUNCTION_RETRY_SECONDS",
-        help_heading = "Lambda"
+        value_name = "SECONDS"
     )]
-    retry_seconds: Option<u32>,
+    #[arg(default_value_t = RETRY_SECONDS)]
+    retry_seconds: u32,
 }
 
 impl LambdaFlags {
-    /// Fills unset settings from `file`.
-    pub(crate) fn or(self, file: LambdaFlags) -> LambdaFlags {
-        LambdaFlags { retry_seconds: self.retry_seconds.or(file.retry_seconds) }
-    }
-
     /// The settings, with the same function URLs as SNS.
-    pub(crate) fn resolve(&self, sns: &SnsConfig) -> LambdaConfig {
+    pub(super) fn resolve(&self, sns: &SnsConfig) -> LambdaConfig {
         LambdaConfig {
             functions: sns.gateways.functions.clone(),
-            retry_seconds: self.retry_seconds,
+            retry_seconds: Some(self.retry_seconds),
             ..LambdaConfig::default()
         }
     }

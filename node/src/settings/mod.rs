@@ -1,14 +1,132 @@
-//! The settings that `server` and `dev` share.
+//! The settings that `server` and `dev` share. Each is declared once, as a field with its default.
 
-pub(crate) mod access;
+use std::path::PathBuf;
+
+use api_wire::endpoint::Endpoint;
+use clap::{ArgAction, Args};
+use node_core::config::errors::ConfigErrors;
+use node_core::config::{ApiTls, HttpOptions, Limits};
+use node_sns::config::{Signatures, SnsConfig};
+use node_sts::StsConfig;
+use raft::env::encryption::MasterKeys;
+
+use crate::ServicesConfig;
+
+mod access;
 pub(crate) mod api_tls;
-pub(crate) mod cloudwatch;
+mod cloudwatch;
 pub(crate) mod ffmpeg;
-pub(crate) mod firehose;
-pub(crate) mod gateways;
-pub(crate) mod lambda;
-pub(crate) mod master_keys;
-pub(crate) mod oidc;
-pub(crate) mod quotas;
-pub(crate) mod s3;
-pub(crate) mod scaling;
+mod firehose;
+mod gateways;
+pub(crate) mod help;
+mod lambda;
+mod oidc;
+mod quotas;
+mod s3;
+mod scaling;
+mod timing;
+
+#[derive(Args, Debug)]
+#[group(skip)]
+pub(crate) struct Shared {
+    /// Prefix of queue URLs and of links in SNS messages, such as `https://queues.example.com`.
+    ///
+    /// Without it, queue URLs have the address that the client used.
+    #[arg(long, env = "MILLRACE_PUBLIC_URL", value_name = "URL", help_heading = "Network")]
+    public_url: Option<String>,
+    /// Directory with the HTTPS certificate of the AWS API [default: a self-signed certificate].
+    ///
+    /// It holds tls.crt and tls.key. Changed files are reloaded automatically.
+    #[arg(long, env = "MILLRACE_API_TLS_DIR", value_name = "DIR", help_heading = "Security")]
+    api_tls_dir: Option<PathBuf>,
+    /// File with the master key that encrypts the data directory [default: no encryption].
+    ///
+    /// The key is 32 bytes in base64. To rotate it, add a new key as the first line and restart.
+    #[arg(long, env = "MILLRACE_MASTER_KEY_FILE", value_name = "FILE", help_heading = "Security")]
+    master_key_file: Option<PathBuf>,
+    /// Do not sign notifications to queues unless the topic sets SignatureVersion. Saves
+    /// milliseconds of CPU time per message, but some parsers require the signature. Use the same
+    /// value on all nodes.
+    #[arg(long, env = "MILLRACE_UNSIGNED_QUEUE_NOTIFICATIONS", help_heading = "Topics")]
+    unsigned_queue_notifications: bool,
+    /// Publish the metrics of queues, topics, streams and Auto Scaling groups to the cluster's
+    /// CloudWatch. Use the same value on all nodes.
+    #[arg(long, env = "MILLRACE_SERVICE_METRICS", value_name = "BOOL")]
+    #[arg(default_value_t = true, action = ArgAction::Set, help_heading = "CloudWatch")]
+    service_metrics: bool,
+    #[command(flatten)]
+    pub(crate) access: access::AccessFlags,
+    #[command(flatten)]
+    oidc: oidc::OidcFlags,
+    #[command(flatten)]
+    pub(crate) timing: timing::TimingFlags,
+    #[command(flatten)]
+    s3: s3::S3Flags,
+    #[command(flatten)]
+    gateways: gateways::GatewayFlags,
+    #[command(flatten)]
+    cloudwatch: cloudwatch::CloudWatchFlags,
+    #[command(flatten)]
+    firehose: firehose::FirehoseFlags,
+    #[command(flatten)]
+    lambda: lambda::LambdaFlags,
+    #[command(flatten)]
+    scaling: scaling::ScalingFlags,
+    #[command(flatten)]
+    quotas: quotas::QuotaFlags,
+}
+
+impl Shared {
+    /// An empty string means unset.
+    pub(crate) fn http(&self, wrong: &mut ConfigErrors) -> HttpOptions {
+        let public_url = self.public_url.as_ref().filter(|url| !url.is_empty()).and_then(|url| {
+            let parsed = Endpoint::parse(url);
+            wrong.ensure(parsed.is_some(), || {
+                format!("--public-url must be a URL such as https://queues.example.com, not {url}")
+            });
+            parsed
+        });
+        let dir = self.api_tls_dir.clone().filter(|dir| !dir.as_os_str().is_empty());
+        HttpOptions {
+            public_url,
+            tls: ApiTls { dir, ..ApiTls::default() },
+            ..HttpOptions::default()
+        }
+    }
+
+    /// The error omits the path, because a common mistake is to pass the key itself.
+    pub(crate) fn master_keys(&self, wrong: &mut ConfigErrors) -> Option<MasterKeys> {
+        let keys = MasterKeys::read(self.master_key_file.as_deref()?);
+        keys.map_err(|error| wrong.add(format!("--master-key-file cannot be used: {error}"))).ok()
+    }
+
+    pub(crate) fn limits(&self) -> Limits {
+        let quotas = self.quotas.resolve();
+        Limits { service_metrics: self.service_metrics, quotas, ..Limits::default() }
+    }
+
+    /// With `private_endpoints`, services may call private addresses.
+    pub(crate) fn services(
+        &self,
+        private_endpoints: bool,
+        wrong: &mut ConfigErrors,
+    ) -> ServicesConfig {
+        let unsigned_for_queues = self.unsigned_queue_notifications;
+        let sns = SnsConfig {
+            private_endpoints,
+            signatures: Signatures { unsigned_for_queues, cryptography: None },
+            gateways: self.gateways.clone().checked(wrong),
+        };
+        ServicesConfig {
+            scaling: self.scaling.checked(wrong),
+            cloudwatch: self.cloudwatch.metrics(),
+            logs: self.cloudwatch.logs(),
+            firehose: self.firehose.resolve(&sns),
+            lambda: self.lambda.resolve(&sns),
+            sns,
+            sts: StsConfig { private_endpoints, private_issuer: self.oidc.checked(wrong) },
+            s3: self.s3.checked(wrong),
+            ..ServicesConfig::default()
+        }
+    }
+}

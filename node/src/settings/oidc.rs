@@ -5,37 +5,27 @@ use std::path::PathBuf;
 use clap::Args;
 use node_core::config::errors::ConfigErrors;
 use node_sts::PrivateIssuer;
-use serde::Deserialize;
 
-/// Flags for a private OpenID Connect provider. In a configuration file they form the table `oidc`.
-#[derive(Args, Clone, Debug, Default, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct OidcFlags {
+#[derive(Args, Clone, Debug)]
+#[group(id = "oidc")]
+#[command(next_help_heading = "Security")]
+pub(super) struct OidcFlags {
     /// URL of an OpenID Connect provider that may have a private address, such as the Kubernetes
     /// API server. Accounts must still register it in IAM [default: none].
-    #[arg(long = "oidc-issuer", env = "MILLRACE_OIDC_ISSUER", help_heading = "Security")]
+    #[arg(long = "oidc-issuer", env = "MILLRACE_OIDC_ISSUER", value_name = "URL")]
     issuer: Option<String>,
     /// PEM file with the CAs of --oidc-issuer [default: the machine's CAs].
-    #[arg(long = "oidc-ca-file", env = "MILLRACE_OIDC_CA_FILE", help_heading = "Security")]
+    #[arg(long = "oidc-ca-file", env = "MILLRACE_OIDC_CA_FILE", value_name = "FILE")]
     ca_file: Option<PathBuf>,
     /// File with a bearer token for fetching the keys of --oidc-issuer. Needs --oidc-ca-file
     /// [default: none].
-    #[arg(long = "oidc-token-file", env = "MILLRACE_OIDC_TOKEN_FILE", help_heading = "Security")]
+    #[arg(long = "oidc-token-file", env = "MILLRACE_OIDC_TOKEN_FILE", value_name = "FILE")]
     token_file: Option<PathBuf>,
 }
 
 impl OidcFlags {
-    /// Fills unset settings from `file`.
-    pub(crate) fn or(self, file: OidcFlags) -> OidcFlags {
-        OidcFlags {
-            issuer: self.issuer.or(file.issuer),
-            ca_file: self.ca_file.or(file.ca_file),
-            token_file: self.token_file.or(file.token_file),
-        }
-    }
-
     /// Validates the flags.
-    pub(crate) fn checked(&self, wrong: &mut ConfigErrors) -> Option<PrivateIssuer> {
+    pub(super) fn checked(&self, wrong: &mut ConfigErrors) -> Option<PrivateIssuer> {
         let OidcFlags { issuer, ca_file, token_file } = self.clone();
         // The token goes wherever the discovery document points, so its CA must be a chosen one.
         if token_file.is_some() && ca_file.is_none() {

@@ -33,7 +33,6 @@ use crate::task::Task;
 
 /// AWS's defaults.
 const RETRIES: u32 = 2;
-const RETRY_SECONDS: u32 = 60;
 const AGE_SECONDS_MAX: u32 = 6 * 60 * 60;
 /// AWS's delays for an event that is throttled.
 const POSTPONED: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(300));
@@ -178,7 +177,7 @@ impl Poller<'_> {
                 ..Call::new(backend, name, event.payload.clone())
             };
             let is_last = message.receive_count > config.retries.unwrap_or(RETRIES);
-            let seconds = task.lambda.config.retry_seconds.unwrap_or(RETRY_SECONDS);
+            let seconds = task.lambda.config.retry_seconds.unwrap_or(crate::RETRY_SECONDS);
             let delay = Duration::from_secs(u64::from(seconds) * u64::from(message.receive_count));
             match task.invoke(call).await {
                 Outcome::Succeeded(ran) => (Condition::Success, Some(ran)),

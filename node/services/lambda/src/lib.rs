@@ -56,6 +56,9 @@ const PRINCIPAL: &str = "lambda.amazonaws.com";
 
 type Context<'a> = node_core::service::Context<'a, Lambda>;
 
+/// AWS's delay before an asynchronous invocation's first retry.
+pub const RETRY_SECONDS: u32 = 60;
+
 /// A node's settings for Lambda.
 #[derive(Clone, Debug, Default)]
 pub struct LambdaConfig {

@@ -1,0 +1,118 @@
+use clap::Command as Help;
+use node_core::access::Mode;
+use node_core::config::{Config, Origins};
+
+use super::*;
+use crate::ServicesConfig;
+
+const FLAGS_MAX: usize = 40;
+const REQUIRED: &str =
+    "node_id = 1\ndata_dir = 'data'\ninsecure_peers = true\naccess.auth = 'off'\n";
+
+fn server(file: &str, flags: &[&str]) -> anyhow::Result<(Config, ServicesConfig)> {
+    let directory = tempfile::tempdir()?;
+    let path = directory.path().join("node.toml");
+    std::fs::write(&path, format!("{REQUIRED}{file}"))?;
+    let mut arguments = vec!["millrace".into(), "server".into(), "--config".into(), path.into()];
+    arguments.extend(flags.iter().map(OsString::from));
+    let Command::Server(server) = Cli::load(&arguments)?.command else { panic!("not a server") };
+    server.resolve(ConfigErrors::default())
+}
+
+fn help(command: &str, flag: &str) -> String {
+    Cli::load(&["millrace", command, flag].map(OsString::from)).unwrap_err().to_string()
+}
+
+/// The flags that a help text lists.
+fn flags(help: &str) -> Vec<&str> {
+    let lines = help
+        .lines()
+        .filter_map(|line| line.strip_prefix("      --").or(line.strip_prefix("  -h, --")));
+    lines.filter_map(|line| line.split([' ', '[']).next()).collect()
+}
+
+fn declared(command: &str) -> Help {
+    Cli::command().find_subcommand(command).unwrap().clone()
+}
+
+#[test]
+fn short_help_has_the_main_flags_and_long_help_has_all() {
+    for (command, main) in
+        [("server", crate::server::MAIN_FLAGS), ("dev", crate::dev::flags::MAIN_FLAGS)]
+    {
+        let (short, long) = (help(command, "-h"), help(command, "--help"));
+        assert!(flags(&short).len() <= FLAGS_MAX, "{short}");
+        assert!(short.contains("--help shows all"), "{short}");
+        for flag in main {
+            assert!(flags(&short).contains(flag), "no --{flag} in {short}");
+        }
+        for arg in declared(command).get_arguments().filter(|arg| !arg.is_hide_set()) {
+            assert!(flags(&long).contains(&arg.get_long().unwrap()), "{arg:?}");
+            assert!(arg.get_help_heading().is_some() && arg.is_hide_env_values_set(), "{arg:?}");
+        }
+    }
+}
+
+#[test]
+fn each_flag_of_server_has_a_variable_of_its_name() {
+    for arg in declared("server").get_arguments() {
+        let name = arg.get_long().unwrap().replace('-', "_").to_uppercase();
+        assert_eq!(arg.get_env().unwrap(), format!("MILLRACE_{name}").as_str());
+    }
+}
+
+#[test]
+fn only_dev_is_open_by_default() {
+    for (command, mode) in [("server", Mode::Enforce), ("dev", Mode::Off)] {
+        assert_eq!(declared(command).get_matches_from([command]).get_one("auth"), Some(&mode));
+    }
+}
+
+#[test]
+fn flags_override_the_file_which_overrides_the_defaults() {
+    let file = "replicas = 5\npartitions = 4\nrenumber = true\nawait_restore = true\n\
+                advertise = 'host'\nseeds = ['a:1']\n[quotas]\nqueues = 7\ntopics = 8";
+    let flags = ["--partitions=2", "--renumber=false", "--seeds=b:1,c:1", "--quota-topics=9"];
+    let (config, _) = server(file, &flags).unwrap();
+    assert_eq!((config.partitions.replicas, config.partitions.standard), (5, 2));
+    assert_eq!((config.await_restore, config.renumber), (true, false));
+    assert_eq!(config.seeds, ["b:1", "c:1"]);
+    let quotas = config.limits.quotas;
+    assert_eq!((quotas.queues, quotas.topics, quotas.tables), (7, 9, 2_500));
+    assert_eq!((config.listen.as_str(), config.http.origins), ("0.0.0.0:4566", Origins::All));
+}
+
+#[test]
+fn values_of_the_file_are_taken_as_they_are() {
+    let file = "cors_origins = ['a,b', 'c']\napi_tls_dir = ''\n[s3]\ndomain = ['s3.example.com']";
+    let (config, services) = server(file, &[]).unwrap();
+    assert_eq!(config.http.origins, Origins::These(vec!["a,b".into(), "c".into()]));
+    assert_eq!(config.http.tls.dir, None);
+    assert_eq!(services.s3.domains, ["s3.example.com"]);
+    let (config, _) = server("cors_origins = []", &[]).unwrap();
+    assert_eq!(config.http.origins, Origins::These(Vec::new()));
+}
+
+#[test]
+fn errors_name_the_file_and_the_key_but_not_the_value() {
+    for (file, reason) in [
+        ("replicaz = 'secret'", "unknown key `replicaz`"),
+        ("config = 'secret'", "unknown key `config`"),
+        ("[tiers]\nurl = 'secret'", "unknown key `tiers`"),
+        ("[tier]\nurls = 'secret'", "unknown key `tier.urls`"),
+        ("smtp_url = 'secret'", "unknown key `smtp_url`; write `gateways.smtp_url`"),
+        ("replicas = 'secret'", "invalid value for `replicas`: invalid digit"),
+        ("max_polls = -1", "invalid value for `max_polls`"),
+        ("join = 'secret'", "invalid value for `join`: expected true or false"),
+        ("seeds = 'secret'", "invalid value for `seeds`: expected an array"),
+        ("zone = ['secret']", "invalid value for `zone`: expected a string"),
+        ("[gateways]\nsmtp_url = 'secret", "line 6: "),
+    ] {
+        let error = format!("{:#}", server(file, &[]).map(drop).unwrap_err());
+        assert!(
+            error.contains(&format!("node.toml is not a valid configuration: {reason}")),
+            "{error}"
+        );
+        assert!(!error.contains("secret"), "{error}");
+    }
+}
