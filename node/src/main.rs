@@ -29,6 +29,7 @@ fn main() -> ExitCode {
     };
     let mut wrong = ConfigErrors::default();
     node_cli::telemetry::start(cli.log_format, &mut wrong);
+    cli.note_if_unoptimised();
     let threads = cli.threads(&mut wrong).unwrap_or_else(worker_threads);
     let mut builder = match threads {
         // Without work stealing, one thread serves about 4 % more requests.

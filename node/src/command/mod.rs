@@ -52,6 +52,21 @@ impl Cli {
         Ok(Cli::from_arg_matches(&matches)?)
     }
 
+    /// Tells the user if a command whose speed matters runs in an unoptimised build. Of our
+    /// profiles, only the unoptimised ones have debug assertions in this crate.
+    pub fn note_if_unoptimised(&self) {
+        const NOTE: &str =
+            "this build is unoptimised and slow; for real speed, build with --release";
+        let is_bench = matches!(self.command, Command::Client(node_cli::Command::Bench(_)));
+        let needs_speed = is_bench || matches!(self.command, Command::Dev(_) | Command::Server(_));
+        if cfg!(debug_assertions) && needs_speed {
+            match self.log_format {
+                LogFormat::Text => node_client::terminal::note(&format!("note: {NOTE}")),
+                LogFormat::Json => tracing::info!("{NOTE}"),
+            }
+        }
+    }
+
     /// The requested number of threads.
     pub fn threads(&self, wrong: &mut ConfigErrors) -> Option<usize> {
         let threads =

@@ -65,6 +65,24 @@ fn all_senseless_settings_are_told_at_once() {
 }
 
 #[test]
+fn an_unoptimised_build_says_so_in_one_line() {
+    let notes = |arguments: &[&str]| {
+        let said = rejected(&[arguments, &["--worker-threads=0"]].concat());
+        Vec::from_iter(said.lines().filter(|line| line.contains("--release")).map(str::to_owned))
+    };
+    let expected = usize::from(cfg!(debug_assertions));
+    for command in ["dev", "server", "bench"] {
+        assert_eq!(notes(&[command]).len(), expected, "{command}");
+    }
+    assert_eq!(notes(&["status"]).len(), 0);
+    let logged = notes(&["server", "--log-format=json"]);
+    assert_eq!(logged.len(), expected);
+    for line in logged {
+        assert_eq!(serde_json::from_str::<serde_json::Value>(&line).unwrap()["level"], "INFO");
+    }
+}
+
+#[test]
 fn a_node_does_not_start_in_a_directory_that_is_none() {
     let cluster = Cluster::describe_only(1);
     let data = cluster.data(0);
