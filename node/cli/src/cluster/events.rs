@@ -62,7 +62,6 @@ pub(crate) async fn run(env: &Env, flags: Flags) -> anyhow::Result<()> {
         subject: flags.resource.unwrap_or_default(),
         node: flags.node,
         limit: flags.limit,
-        here: false,
     };
     let reply = tokio::time::timeout(TIMEOUT, client.0.events(request)).await;
     let reply = reply.context("request timed out")?.map_err(said)?.into_inner();

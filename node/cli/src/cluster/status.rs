@@ -102,20 +102,13 @@ pub async fn run(
     let Some(admin) = admin else {
         return look(env, server, flags, output).await;
     };
-    let node = status::ask(env, admin).await.with_context(|| format!("no status from {admin}"))?;
-    let own = node.members.iter().find(|member| member.id == node.node);
-    if let Some(own) = own
-        && let Ok(status) = ask(env, &own.peer).await
-    {
-        return conclude(&status, output);
-    }
-    // Without its catalog the node knows little about the cluster, but its status is then all the
-    // more useful.
+    let failed = || format!("no status from {admin}");
+    let node = status::fetch_node(env, admin).await.with_context(failed)?;
     anyhow::ensure!(
         !node.cluster.is_empty(),
         "node {} has not joined a cluster yet: {}",
         node.node,
         node.waits
     );
-    conclude(&status::of_cluster(env, admin).await?, output)
+    conclude(&status::fetch_cluster(env, admin).await.with_context(failed)?, output)
 }

@@ -18,11 +18,11 @@ const PAUSE: Duration = Duration::from_millis(500);
 pub(super) async fn wait(env: &Env, admin: &str, timeout: Duration) {
     let end = Instant::now() + timeout;
     loop {
-        let Ok(me) = status::ask(env, admin).await else {
+        let Ok(me) = status::fetch_node(env, admin).await else {
             // A node that does not answer serves no clients.
             return;
         };
-        let Ok(cluster) = status::of_cluster(env, admin).await else {
+        let Ok(cluster) = status::fetch_cluster(env, admin).await else {
             return;
         };
         let groups = cluster.groups.iter();

@@ -4,91 +4,65 @@ use std::time::Duration;
 
 use futures::future::join_all;
 use node_core::journal::Filter;
-use raft::command::catalog::NodeRecord;
+use node_core::routing::router::Question;
 use tonic::Status;
 
-use super::pb;
-use super::pb::admin_client::AdminClient;
 use super::service::Service;
-use crate::cluster::handshake_client::plain;
+use super::{Admin, pb};
 
 const LIMIT_MAX: u32 = 10_000;
-/// Fits [`LIMIT_MAX`] of the largest events. tonic's default is 4 MiB.
-const REPLY_BYTES_MAX: usize = 32 << 20;
 const READ_TIMEOUT: Duration = Duration::from_secs(8);
-/// Longer than [`READ_TIMEOUT`], so that a peer can report a stuck journal.
-const PEER_TIMEOUT: Duration = Duration::from_secs(10);
 
 impl Service {
+    /// A node without a catalog knows no peers, but its own events may explain why.
     pub(super) async fn gather_events(
         &self,
         request: pb::EventsRequest,
     ) -> Result<pb::EventsReply, Status> {
-        let (filter, me) = (&filter(&request)?, &self.peer_handler.me);
-        // A node without a catalog knows no peers, but its own events may explain why.
-        let mut nodes = match self.internal() {
-            Ok(internal) if !request.here => internal.catalog.nodes(),
-            _ => Vec::new(),
-        };
-        nodes.retain(|node| node.node_id != me.node_id);
-        nodes.push(me.clone());
+        let limit = filter(&request)?.limit;
+        let mut nodes = self.router.members();
         if let Some(id) = request.node {
-            nodes.retain(|node| node.node_id == id);
+            nodes.retain(|node| node.0 == id);
             if nodes.is_empty() {
                 return Err(Status::not_found(format!("there is no node {id}")));
             }
         }
-        let reads = nodes.iter().map(async |node| match node.node_id == me.node_id {
-            true => self.local_events(filter.clone()).await,
-            false => self.peer_events(node, request.clone()).await,
-        });
+        let answers = join_all(nodes.iter().map(|node| self.router.ask(*node, &request))).await;
         let mut reply = pb::EventsReply::default();
-        for (node, events) in nodes.iter().zip(join_all(reads).await) {
-            match events {
+        for (node, answer) in nodes.iter().zip(answers) {
+            match answer.unwrap_or_else(|| Err("it is unreachable or too slow".to_owned())) {
                 Ok(events) => reply.events.extend(events),
-                Err(reason) => drop(reply.unanswered.insert(node.node_id, reason)),
+                Err(reason) => drop(reply.unanswered.insert(node.0, reason)),
             }
         }
         reply.events.sort_by_key(|event| (event.time_ms, event.node));
-        reply.events.drain(..reply.events.len().saturating_sub(filter.limit));
+        reply.events.drain(..reply.events.len().saturating_sub(limit));
         Ok(reply)
     }
+}
 
-    async fn local_events(&self, filter: Filter) -> Result<Vec<pb::Event>, String> {
-        let events = self.journal.read(filter, READ_TIMEOUT).await;
-        let events = events.map_err(|error| error.to_string())?.into_iter();
-        let events = events.map(|event| pb::Event {
-            node: self.peer_handler.me.node_id,
+impl Question for pb::EventsRequest {
+    const NAME: &'static str = "events";
+    /// Longer than [`READ_TIMEOUT`], so that a node can report a stuck journal.
+    const TIMEOUT: Duration = Duration::from_secs(10);
+    type Answerer = Admin;
+    type Answer = Result<Vec<pb::Event>, String>;
+
+    async fn answer(self, admin: &Admin) -> Option<Self::Answer> {
+        let filter = filter(&self).ok()?;
+        let events = match admin.node.live.journal.read(filter, READ_TIMEOUT).await {
+            Ok(events) => events,
+            Err(error) => return Some(Err(error.to_string())),
+        };
+        let events = events.into_iter().map(|event| pb::Event {
+            node: admin.node.me.node_id,
             time_ms: event.time_ms,
             kind: event.kind.name().to_owned(),
             action: event.action,
             subject: event.subject,
             fields: event.fields,
         });
-        Ok(events.collect())
-    }
-
-    async fn peer_events(
-        &self,
-        node: &NodeRecord,
-        mut request: pb::EventsRequest,
-    ) -> Result<Vec<pb::Event>, String> {
-        // Naming the node makes the call fail if another node has taken over its address.
-        (request.node, request.here) = (Some(node.node_id), true);
-        let call = async {
-            let channel = raft::peers::connect(self.env.net.clone(), &node.peer_address).await;
-            let client = AdminClient::new(channel.map_err(|error| plain(&error))?);
-            let reply = client.max_decoding_message_size(REPLY_BYTES_MAX).events(request).await;
-            let mut reply = reply
-                .map_err(|status| match status.code() {
-                    tonic::Code::Unimplemented => "its version has no journal".to_owned(),
-                    _ => status.message().to_owned(),
-                })?
-                .into_inner();
-            reply.unanswered.remove(&node.node_id).map_or(Ok(reply.events), Err)
-        };
-        let events = tokio::time::timeout(PEER_TIMEOUT, call).await;
-        events.unwrap_or_else(|_| Err("request timed out".to_owned()))
+        Some(Ok(events.collect()))
     }
 }
 

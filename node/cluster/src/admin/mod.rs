@@ -8,11 +8,16 @@ use axum::http::{StatusCode, Uri};
 use axum::response::IntoResponse;
 use axum::routing::get;
 use axum::{Extension, Json, Router};
+use futures::future::BoxFuture;
 use node_core::edge::http::Stop;
 use node_core::metrics;
 use node_core::routing::catalog::CatalogView;
+use node_core::routing::local::{Callee, NODE};
+use node_core::routing::router::{self, Answerer, Question, answer_as};
 use node_core::service::Services;
 use raft::env::{Acceptor, Caller, Listener};
+use raft::peers::pb::{ServiceCall, ServiceMessage};
+use raft::types::GroupId;
 use tokio_util::sync::CancellationToken;
 
 mod audit;
@@ -27,27 +32,30 @@ pub mod service;
 pub mod status;
 mod transfer;
 
-pub use placed::complete;
 use port::Port;
 use scrape::Sources;
-use status::NodeStatus;
+use status::{NodeStatus, Page};
+
+use crate::placement::hold::Hold;
 
 /// Maximum connections from probes, Prometheus and operators.
 const CONNECTIONS_MAX: usize = 128;
 
-/// The state behind the admin listener's pages.
+/// The state behind the admin listener's pages, and behind this node's answers to other nodes.
 #[derive(Clone)]
 pub struct Admin {
     /// The parts of the node.
     pub node: Sources,
+    router: Arc<router::Router>,
+    hold: Hold,
     catalog: Arc<OnceLock<Arc<CatalogView>>>,
     services: Arc<OnceLock<Arc<Services>>>,
 }
 
 impl Admin {
     /// Creates the state for a node that has not joined a cluster yet.
-    pub fn new(node: Sources) -> Admin {
-        Admin { node, catalog: Arc::default(), services: Arc::default() }
+    pub(crate) fn new(node: Sources, router: Arc<router::Router>, hold: Hold) -> Admin {
+        Admin { node, router, hold, catalog: Arc::default(), services: Arc::default() }
     }
 
     /// Supplies the catalog and the services once the node has joined.
@@ -55,6 +63,24 @@ impl Admin {
         // Set once, when the node joins a cluster.
         let _ = self.catalog.set(catalog);
         let _ = self.services.set(services);
+    }
+}
+
+impl Answerer for Admin {
+    const SERVICE: &'static str = NODE;
+    const IS_WORTH_CONNECTING: bool = true;
+}
+
+impl Callee for Admin {
+    fn answer(&self, _: GroupId, call: ServiceCall) -> BoxFuture<'_, Option<ServiceMessage>> {
+        Box::pin(async move {
+            let asked = call.message?;
+            match str::from_utf8(&asked.head).ok()? {
+                Page::NAME => answer_as::<Page>(self, asked).await,
+                pb::EventsRequest::NAME => answer_as::<pb::EventsRequest>(self, asked).await,
+                _ => None,
+            }
+        })
     }
 }
 
@@ -75,6 +101,7 @@ pub async fn serve(
         .route("/metrics", get(all_metrics))
         .route("/metrics/groups", get(metrics_of_groups))
         .route("/status", get(node_status))
+        .route("/status/cluster", get(cluster_status))
         .with_state(admin);
     let acceptor = Acceptor::new(listener, CONNECTIONS_MAX);
     let port = Arc::new(Port { net, routes, open_metrics });
@@ -126,6 +153,14 @@ async fn node_status(
     let page = uri.query().unwrap_or_default().parse();
     let page = page.map_err(|reason| (StatusCode::BAD_REQUEST, reason))?;
     Ok(Json(status::of_node(&admin, admin.catalog.get(), page).await))
+}
+
+async fn cluster_status(
+    State(admin): State<Admin>,
+) -> Result<Json<pb::ClusterStatus>, (StatusCode, &'static str)> {
+    let status = status::of_cluster(&admin.router, admin.catalog.get().map(Arc::as_ref)).await;
+    let status = status.ok_or((StatusCode::SERVICE_UNAVAILABLE, status::TIMED_OUT))?;
+    Ok(Json(pb::ClusterStatus { restore: admin.hold.name().to_owned(), ..status }))
 }
 
 /// The admin protocol (`proto/admin.proto`).

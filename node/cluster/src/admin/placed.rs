@@ -12,7 +12,7 @@ use crate::cluster::membership;
 use crate::placement::{plan, planner};
 
 /// Adds the fields that only the catalog knows.
-pub fn complete(status: &mut pb::ClusterStatus, catalog: &CatalogView) {
+pub(super) fn complete(status: &mut pb::ClusterStatus, catalog: &CatalogView) {
     let silent: Vec<u64> = status.nodes.iter().filter(|n| !n.alive).map(|n| n.id).collect();
     let is_there = |node: NodeId| !silent.contains(&node.0);
     let nodes = planner::nodes(catalog, |_| false, is_there);

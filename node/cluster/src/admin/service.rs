@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use node_core::journal::Journal;
 use node_core::routing::internal_client::InternalClient;
+use node_core::routing::router::Router;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, CatalogRejection, RejectionReason};
 use raft::command::cluster::{DrainNode, RecoverGroup, RemoveNode};
 use raft::env::Env;
@@ -18,7 +19,6 @@ use tonic::{Request, Response, Status};
 
 use super::audit::Audited;
 use super::pb::admin_server::AdminServer;
-use super::placed::complete;
 use super::{pb, status};
 use crate::cluster::feature_levels::{self, HoldError};
 use crate::cluster::peer_handler::PeerHandler;
@@ -40,6 +40,7 @@ pub struct Service {
     /// This node's readiness.
     pub readiness: Readiness,
     pub(crate) hold: Hold,
+    pub(crate) router: Arc<Router>,
 }
 
 impl Service {
@@ -84,10 +85,8 @@ impl pb::admin_server::Admin for Service {
     ) -> Result<Response<pb::ClusterStatus>, Status> {
         operator_or_node(&request, true)?;
         let catalog = self.internal()?.catalog;
-        let mut seen = status::of_cluster(&self.env, &self.peer_handler.me.admin_address)
-            .await
-            .map_err(|e| Status::unavailable(format!("{e:#}")))?;
-        complete(&mut seen, &catalog);
+        let seen = status::of_cluster(&self.router, Some(&catalog)).await;
+        let mut seen = seen.ok_or_else(|| Status::unavailable(status::TIMED_OUT))?;
         seen.restore = self.hold.name().to_owned();
         Ok(Response::new(seen))
     }
@@ -96,7 +95,7 @@ impl pb::admin_server::Admin for Service {
         &self,
         request: Request<pb::EventsRequest>,
     ) -> Result<Response<pb::EventsReply>, Status> {
-        operator_or_node(&request, request.get_ref().here)?;
+        operator(&request)?;
         self.gather_events(request.into_inner()).await.map(Response::new)
     }
 

@@ -1,5 +1,6 @@
 //! Starts a node's background tasks.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context;
@@ -29,15 +30,18 @@ use crate::workers::verify::Verify;
 
 impl Core {
     /// Starts serving peers and operators, and monitoring the host. This happens before the node
-    /// belongs to a cluster.
+    /// belongs to a cluster. The node answers questions for as long as the result is kept.
     pub(super) async fn start(
         &self,
         tasks: &mut Tasks,
         peer_port: Box<dyn Listener>,
         admin_port: Box<dyn Listener>,
-    ) -> Admin {
+    ) -> Arc<Admin> {
         let end = tasks.end.clone();
+        let admin = Arc::new(Admin::new(self.sources(), self.router.clone(), self.hold.clone()));
+        self.peer_handler.local.set_node(Arc::<Admin>::downgrade(&admin));
         let operators = Service {
+            router: self.router.clone(),
             hold: self.hold.clone(),
             journal: self.live.journal.clone(),
             env: self.env.clone(),
@@ -50,12 +54,11 @@ impl Core {
         let (peers, handler) = (self.peers.clone(), self.peer_handler.clone());
         let serving = server::serve(peers, handler, peer_port, more, end.clone());
         tasks.spawn(async { serving.await.context("the peer listener failed") });
-        let admin = Admin::new(self.sources());
         let data_dir = self.config.data_dir.clone();
         let usage = self.live.disk.clone();
         tasks.spawn(scrape::watch(usage, self.env.clone(), data_dir.clone(), end.clone()));
         let open_metrics = self.config.peer_security.open_metrics;
-        tasks.spawn(admin::serve(admin.clone(), admin_port, open_metrics, end.clone()));
+        tasks.spawn(admin::serve(Admin::clone(&admin), admin_port, open_metrics, end.clone()));
         tasks.spawn(admission::watch(
             self.admission.clone(),
             self.watched.clone(),

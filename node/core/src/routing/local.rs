@@ -43,8 +43,11 @@ impl Done {
     }
 }
 
-/// The services of a node, as receivers of calls from other nodes.
-pub(crate) trait Callee: Send + Sync {
+/// The name under which a node itself takes service calls.
+pub const NODE: &str = "node";
+
+/// A node or its services, as receivers of calls from other nodes.
+pub trait Callee: Send + Sync {
     /// The answer, or `None` if no service took the call.
     fn answer(
         &self,
@@ -65,6 +68,8 @@ pub struct Local {
     pub(super) catalog: Arc<OnceLock<Arc<CatalogView>>>,
     /// Set once the services have started.
     pub(super) services: Arc<OnceLock<Weak<dyn Callee>>>,
+    /// Takes the calls to [`NODE`], even while this node has no catalog and no services.
+    node: Arc<OnceLock<Weak<dyn Callee>>>,
 }
 
 impl Local {
@@ -83,7 +88,13 @@ impl Local {
             readers: Arc::default(),
             catalog: Arc::default(),
             services: Arc::default(),
+            node: Arc::default(),
         })
+    }
+
+    /// Sets the receiver of calls to [`NODE`]. Only the first call counts.
+    pub fn set_node(&self, node: Weak<dyn Callee>) {
+        let _ = self.node.set(node);
     }
 
     /// Queues a command immediately and returns a future of its reply. `receive` is set for a
@@ -253,7 +264,8 @@ impl Local {
         call: pb::ServiceCall,
     ) -> BoxFuture<'static, pb::ServiceReply> {
         let leadership = self.groups.get(group).map(|group| group.leadership());
-        let services = self.services.get().and_then(Weak::upgrade);
+        let callee = if call.service == NODE { &self.node } else { &self.services };
+        let services = callee.get().and_then(Weak::upgrade);
         let is_for_me = group == GroupId::CATALOG || leadership.is_some_and(|known| known.leads);
         Box::pin(async move {
             let message = match services.filter(|_| is_for_me) {

@@ -5,7 +5,7 @@ use std::time::Duration;
 use api_admin::Severity::{Critical, Warning};
 use api_admin::{Certificate, Cluster, ClusterNode, Empty, Move, Severity, Verdict, invalid};
 use api_wire::error::{self, ApiError};
-use node_cluster::admin::{complete, pb, status};
+use node_cluster::admin::{pb, status};
 use node_core::service::Backend;
 use raft::types::{GroupId, NodeId};
 use tokio::time::Instant;
@@ -55,17 +55,12 @@ pub(crate) async fn get_cluster(context: &Context<'_>, _: Empty) -> Result<Clust
 }
 
 async fn gather(backend: &Backend) -> Result<pb::ClusterStatus, ApiError> {
-    let catalog = &backend.catalog;
+    let catalog = &*backend.catalog;
     if catalog.read(|catalog| catalog.groups().nth(GROUPS_MAX).is_some()) {
         let message = format!("The cluster has over {GROUPS_MAX} groups. Run `millrace status`.");
         return Err(invalid(message));
     }
-    let me = catalog.nodes().into_iter().find(|node| node.node_id == catalog.peers().me().0);
-    let me = me.ok_or_else(error::service_unavailable)?;
-    let status = status::of_cluster(&backend.env, &me.admin_address).await;
-    let mut status = status.map_err(|_| error::service_unavailable())?;
-    complete(&mut status, catalog);
-    Ok(status)
+    status::of_cluster(&backend.router, Some(catalog)).await.ok_or_else(error::service_unavailable)
 }
 
 fn summarize(status: &pb::ClusterStatus, now_ms: u64) -> Cluster {

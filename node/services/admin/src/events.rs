@@ -5,9 +5,9 @@ use std::time::Duration;
 use api_admin::{Events, EventsInput, JournalEvent, LIMIT_DEFAULT, parse_arn};
 use api_wire::error::{self, ApiError};
 use node_core::journal::{Event, Filter};
+use node_core::routing::router::Question;
 use serde::{Deserialize, Serialize};
 
-use crate::nodes::{self, Question};
 use crate::{Admin, Context, resources};
 
 const READ_TIMEOUT: Duration = Duration::from_secs(1);
@@ -25,7 +25,7 @@ pub(crate) async fn list_events(
         subjects.extend(resources::key_of(arn).map(|key| key.to_string()));
     }
     let limit = input.limit.unwrap_or(LIMIT_DEFAULT) as usize;
-    let answers = nodes::ask_all(context.backend, &ReadJournal { subjects, limit }).await;
+    let answers = context.backend.router.ask_all(&ReadJournal { subjects, limit }).await;
     if answers.is_empty() {
         return Err(error::service_unavailable());
     }
@@ -44,6 +44,7 @@ pub(crate) struct ReadJournal {
 
 impl Question for ReadJournal {
     const NAME: &'static str = "read-journal";
+    type Answerer = Admin;
     type Answer = Vec<JournalEvent>;
 
     async fn answer(self, admin: &Admin) -> Option<Vec<JournalEvent>> {

@@ -12,7 +12,6 @@ mod cross_site;
 mod events;
 mod handle;
 mod matcher;
-mod nodes;
 mod origin;
 mod overview;
 mod parked;

@@ -1,19 +1,21 @@
 //! The questions that a node answers.
 
+use node_core::routing::router::{Answerer, Question, answer_as};
 use raft::peers::pb::ServiceMessage;
 
 use crate::Admin;
-use crate::nodes::{Question, message};
+
+impl Answerer for Admin {
+    const SERVICE: &'static str = api_admin::SERVICE.signing_name;
+    const IS_WORTH_CONNECTING: bool = false;
+}
 
 /// `None` for a question that this node does not know or cannot read.
 pub(crate) async fn answer(admin: &Admin, asked: ServiceMessage) -> Option<ServiceMessage> {
-    // Until its first yield, an answer holds up the other calls on its link.
-    tokio::task::yield_now().await;
     macro_rules! questions {
         ($($type:ty,)*) => {
             $(if asked.head == <$type>::NAME {
-                let question: $type = serde_json::from_slice(&asked.payload).ok()?;
-                return message("", &question.answer(admin).await?);
+                return answer_as::<$type>(admin, asked).await;
             })*
         };
     }

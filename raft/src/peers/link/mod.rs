@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 use rustc_hash::FxHashMap;
-use tokio::sync::{mpsc, oneshot};
+use tokio::sync::{Notify, mpsc, oneshot};
 use tokio::time::timeout;
 
 use super::address_book::PeerAddresses;
@@ -66,6 +66,10 @@ struct Shared {
     queued: AtomicUsize,
     pending: Mutex<FxHashMap<u64, oneshot::Sender<Body>>>,
     unanswered: Counters,
+    /// Ends the pause before the next connection attempt.
+    reconnect: Notify,
+    /// Notified when an attempt succeeds or fails.
+    attempted: Notify,
 }
 
 impl Shared {
@@ -78,6 +82,8 @@ impl Shared {
             queued: AtomicUsize::new(0),
             pending: Mutex::default(),
             unanswered: Counters::default(),
+            reconnect: Notify::new(),
+            attempted: Notify::new(),
         }
     }
 
@@ -86,6 +92,7 @@ impl Shared {
         feature_level::check(ends.node, known, Level(ends.required.load(Ordering::Relaxed)))?;
         self.level.store(known.0, Ordering::Relaxed);
         self.connected.store(true, Ordering::Relaxed);
+        self.attempted.notify_waiters();
         Ok(())
     }
 
@@ -112,6 +119,20 @@ impl Link {
     /// Whether a stream is open.
     pub fn is_connected(&self) -> bool {
         self.shared.connected.load(Ordering::Relaxed)
+    }
+
+    /// Connects without the usual pause, unless a stream is open. Afterwards
+    /// [`Link::is_connected`] is right even about a node that has just restarted.
+    pub async fn connect_now(&self) {
+        // The first attempt may have begun before the node was back.
+        for _ in 0..2 {
+            let attempted = self.shared.attempted.notified();
+            if self.is_connected() {
+                return;
+            }
+            self.shared.reconnect.notify_one();
+            attempted.await;
+        }
     }
 
     /// Counts of calls without a reply.
@@ -147,6 +168,7 @@ async fn keep_connected(
             }
         }
         shared.connected.store(false, Ordering::Relaxed);
+        shared.attempted.notify_waiters();
         // Fails queued and unanswered calls. Their callers decide whether to retry.
         while let Ok(frame) = queue.try_recv() {
             shared.has_left(&frame);
@@ -155,7 +177,7 @@ async fn keep_connected(
         if queue.is_closed() {
             return;
         }
-        tokio::time::sleep(pause).await;
+        let _ = timeout(pause, shared.reconnect.notified()).await;
     }
 }
 

@@ -90,7 +90,7 @@ async fn ask(api: &ApiServer, pod: &str) -> anyhow::Result<PodOutcome> {
 
 /// Drains this node and removes it from its cluster. Its node id may differ from the pod's ordinal.
 async fn depart(env: &Env, flags: &Flags) -> anyhow::Result<()> {
-    let me = status::ask(env, &flags.admin).await.context("this node does not respond")?;
+    let me = status::fetch_node(env, &flags.admin).await.context("this node does not respond")?;
     if me.cluster.is_empty() {
         tracing::info!("this node has not joined a cluster");
         return Ok(());

@@ -3,40 +3,31 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use anyhow::Context;
-use bytes::Bytes;
-use http::Response;
-use node_core::http_client;
-use raft::env::Env;
+use futures::future::join_all;
+use node_core::routing::catalog::CatalogView;
+use node_core::routing::router::{Question, Router};
 use raft::feature_level::NodeVersion;
+use raft::types::NodeId;
 
 use super::unserved::unserved;
-use super::{Member, NodeStatus, Page, Replica};
-use crate::admin::pb;
-use crate::admin::port::CERTIFICATE_NEEDED;
-use crate::cluster::handshake_client::plain;
+use super::{Member, NodeStatus, Page, Replica, of_node};
+use crate::admin::placed::complete;
+use crate::admin::{Admin, pb};
 
-/// How long one node may take for one page.
-const ASK_TIMEOUT: Duration = Duration::from_secs(2);
 /// Replicas per page. Listing them blocks one of the node's threads.
 const PAGE_REPLICAS: usize = 2_000;
+/// The error when [`of_cluster`] has no status.
+pub(crate) const TIMED_OUT: &str = "request timed out";
 
-/// Queries the node whose admin listener is at `address`, then the members that it lists.
-///
-/// # Errors
-/// If that node does not respond.
-pub async fn of_cluster(env: &Env, address: &str) -> anyhow::Result<pb::ClusterStatus> {
-    let first = ask_all(env, address).await.with_context(|| format!("no status from {address}"))?;
-    let others = first.members.iter().filter(|member| member.id != first.node);
-    let asked = others.map(async |member| {
-        let status = ask_all(env, &member.admin).await.ok()?;
-        // Another node may have its address by now.
-        (status.node == member.id).then_some((member.id, status))
-    });
-    let replies = futures::future::join_all(asked).await;
-    let mut answers: BTreeMap<u64, NodeStatus> = replies.into_iter().flatten().collect();
-    let (cluster, members) = (first.cluster.clone(), first.members.clone());
-    answers.insert(first.node, first);
+/// Asks all members, including this node. `None` if this node itself does not answer in time.
+pub async fn of_cluster(
+    router: &Router,
+    catalog: Option<&CatalogView>,
+) -> Option<pb::ClusterStatus> {
+    let replies = join_all(router.members().into_iter().map(|node| of_member(router, node))).await;
+    let answers = BTreeMap::from_iter(replies.into_iter().flatten().map(|it| (it.node, it)));
+    let own = answers.get(&router.me().0)?;
+    let (cluster, members) = (own.cluster.clone(), own.members.clone());
     let groups = group_lines(&answers);
     let level = answers.values().map(|answer| answer.level).max().unwrap_or(0);
     let below = groups.iter().filter(|group| group.leader.is_some() && group.level < level);
@@ -51,7 +42,10 @@ pub async fn of_cluster(env: &Env, address: &str) -> anyhow::Result<pb::ClusterS
         restore: String::new(),
     };
     super::at_risk::mark(&mut status);
-    Ok(status)
+    if let Some(catalog) = catalog {
+        complete(&mut status, catalog);
+    }
+    Some(status)
 }
 
 fn node_lines(members: Vec<Member>, answers: &BTreeMap<u64, NodeStatus>) -> Vec<pb::Node> {
@@ -161,47 +155,27 @@ fn replica_state(node: u64, replica: &Replica) -> pb::ReplicaState {
     }
 }
 
-/// Whether the node whose admin listener is at `address` is ready for clients.
-pub async fn is_ready(env: &Env, address: &str) -> bool {
-    ask(env, address).await.is_ok_and(|status| status.ready)
-}
-
-/// Fetches one node's status, without its replicas.
-///
-/// # Errors
-/// If the node does not respond.
-pub async fn ask(env: &Env, address: &str) -> anyhow::Result<NodeStatus> {
-    ask_page(env, address, Page::first(0)).await
-}
-
-/// Fetches one node's status with all its replicas. Older versions list them all on the first page.
-async fn ask_all(env: &Env, address: &str) -> anyhow::Result<NodeStatus> {
+/// Fetches one node's status with all its replicas.
+async fn of_member(router: &Router, node: NodeId) -> Option<NodeStatus> {
     let first = Page::first(PAGE_REPLICAS);
-    let mut status = ask_page(env, address, first).await?;
+    let mut status = router.ask(node, &first).await?;
     while let Some(from) = status.next {
-        let page = ask_page(env, address, Page { from, ..first }).await?;
+        let page = router.ask(node, &Page { from, ..first }).await?;
         status.replicas.extend(page.replicas);
         status.quarantined.extend(page.quarantined);
         status.closed = status.closed.zip(page.closed).map(|(one, other)| [one, other].concat());
         status.next = page.next.filter(|next| *next > from);
     }
-    Ok(status)
+    Some(status)
 }
 
-async fn ask_page(env: &Env, address: &str, page: Page) -> anyhow::Result<NodeStatus> {
-    let asking = async {
-        let stream = env.net.connect_node(address).await;
-        let stream = stream.map_err(|error| anyhow::anyhow!(plain(&error)))?;
-        let answer = http_client::get(stream, address, &page.path(), &[]).await;
-        let answer = answer.ok();
-        let is_forbidden = |answer: &Response<Bytes>| answer.body() == CERTIFICATE_NEEDED;
-        anyhow::ensure!(
-            !answer.as_ref().is_some_and(is_forbidden),
-            "this node requires an operator certificate: pass its directory with --tls-dir"
-        );
-        let answer = answer.filter(|answer| answer.status().is_success());
-        let status = answer.and_then(|answer| serde_json::from_slice(answer.body()).ok());
-        status.context("that address is not a Millrace admin listener (--admin-listen, port 4568)")
-    };
-    tokio::time::timeout(ASK_TIMEOUT, asking).await.context("request timed out")?
+impl Question for Page {
+    const NAME: &'static str = "status";
+    const TIMEOUT: Duration = Duration::from_secs(2);
+    type Answerer = Admin;
+    type Answer = NodeStatus;
+
+    async fn answer(self, admin: &Admin) -> Option<NodeStatus> {
+        Some(of_node(admin, admin.catalog.get(), self).await)
+    }
 }

@@ -1,7 +1,7 @@
 //! The cluster status behind `millrace status`.
 //!
-//! Each node reports its own state (`local.rs`). The command gets the member list from one node,
-//! queries every member and merges the results (`gather.rs`). `table.rs` and `levels.rs` format
+//! Each node reports its own state (`local.rs`). The node that a command calls asks every member
+//! and merges the results (`gather.rs`). `table.rs` and `levels.rs` format
 //! them.
 
 use std::collections::BTreeMap;
@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::pb;
 
 mod at_risk;
+mod fetch;
 mod gather;
 mod levels;
 mod local;
@@ -19,8 +20,8 @@ mod table;
 mod unserved;
 
 pub use at_risk::{at_risk, count_at_risk};
-pub use gather::ask;
-pub use gather::is_ready;
+pub use fetch::{fetch_cluster, fetch_node};
+pub(crate) use gather::TIMED_OUT;
 pub use gather::of_cluster;
 pub use levels::levels;
 pub(crate) use local::of_node;

@@ -2,8 +2,10 @@
 
 use std::str::FromStr;
 
+use serde::{Deserialize, Serialize};
+
 /// A range of replicas, ordered by group id. An empty query selects all of them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub(crate) struct Page {
     /// The lowest group id.
     pub(super) from: u64,
@@ -15,11 +17,6 @@ impl Page {
     /// The first page. Only this page reports the number of planned moves.
     pub(super) fn first(limit: usize) -> Page {
         Page { from: 0, limit }
-    }
-
-    /// Its path, with the query.
-    pub(super) fn path(self) -> String {
-        format!("/status?from={}&limit={}", self.from, self.limit)
     }
 }
 

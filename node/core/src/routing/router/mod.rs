@@ -28,9 +28,11 @@ use outages::Outages;
 use target::Broken;
 
 mod outages;
+mod questions;
 mod service_call;
 mod target;
 
+pub use questions::{Answerer, Question, answer_as};
 pub use service_call::ServiceCallError;
 
 /// The timeout for one attempt, on top of the time that a receive may wait. The command is then

@@ -7,6 +7,7 @@ use std::time::Duration;
 use futures::future::join_all;
 use node_autoscaling::{GroupOutline, outline_groups};
 use node_core::meters::Part;
+use node_core::routing::router::Question;
 use node_core::service::Backend;
 use node_sqs::view::{Queue, QueueView};
 use raft::command::catalog::{ResourceKey, ResourceType};
@@ -17,7 +18,6 @@ use tokio::time::{Instant, sleep};
 
 use super::scope::{Scope, describe};
 use crate::Admin;
-use crate::nodes::{Question, ask_all};
 use crate::queues::{Facts, Report, report, verdicts};
 
 /// The queues in one question. This bounds the size of an answer.
@@ -81,7 +81,7 @@ pub(crate) struct Survey {
 
 pub(super) async fn survey(backend: &Backend, scope: &Scope) -> Survey {
     let mut all = Survey::default();
-    for one in ask_all(backend, &SurveyScope(scope.clone())).await.into_values() {
+    for one in backend.router.ask_all(&SurveyScope(scope.clone())).await.into_values() {
         for (arn, rates) in one.rates {
             all.rates.entry(arn).or_default().extend(rates);
         }
@@ -99,6 +99,7 @@ pub(super) async fn survey(backend: &Backend, scope: &Scope) -> Survey {
 
 impl Question for SurveyScope {
     const NAME: &'static str = "survey-scope";
+    type Answerer = Admin;
     type Answer = Survey;
 
     async fn answer(self, admin: &Admin) -> Option<Survey> {
@@ -155,6 +156,7 @@ pub(crate) struct ReportQueues(Vec<u64>);
 
 impl Question for ReportQueues {
     const NAME: &'static str = "report-queues";
+    type Answerer = Admin;
     type Answer = Vec<Option<Report>>;
 
     async fn answer(self, admin: &Admin) -> Option<Self::Answer> {
@@ -179,7 +181,7 @@ async fn facts_of_page(backend: &Backend, queues: &[Arc<QueueView>]) -> Vec<Fact
     let mut unknown = Vec::from_iter(0..queues.len());
     loop {
         let groups = unknown.iter().map(|at| queues[*at].partition(0).group.0).collect();
-        let answers = ask_all(backend, &ReportQueues(groups)).await;
+        let answers = backend.router.ask_all(&ReportQueues(groups)).await;
         for (asked, at) in unknown.iter().enumerate() {
             let reports =
                 answers.iter().filter_map(|(node, all)| Some((*node, all.get(asked)?.as_ref()?)));

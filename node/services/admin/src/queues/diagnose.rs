@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use api_admin::{Diagnosis, HeldGroup, OnResource, QueueConsumer, QueuePartition};
 use api_wire::error::ApiError;
+use node_core::routing::router::Question;
 use node_sqs::Sqs;
 use node_sqs::view::Queue;
 use raft::types::GroupId;
@@ -13,7 +14,6 @@ use super::facts::{Facts, best_replica};
 use super::report::{Report, Role, ago_ms, locks, report};
 use super::verdicts::{held_groups, verdicts};
 use crate::handle::Handle;
-use crate::nodes::{self, Question};
 use crate::{Admin, Context, resources};
 
 /// The most held groups, and the most consumers, in a diagnosis.
@@ -24,7 +24,7 @@ pub(crate) async fn diagnose_queue(
     input: OnResource,
 ) -> Result<Diagnosis, ApiError> {
     let queue = resources::queue(context, &input.arn).await?;
-    let answers = nodes::ask_all(context.backend, &AskReport(input.arn)).await;
+    let answers = context.backend.router.ask_all(&AskReport(input.arn)).await;
     let reports: Vec<_> = answers.iter().map(|(node, (report, _))| (*node, report)).collect();
     let facts = Facts::gather(context.backend, &queue, &reports);
     let held = held_groups(&facts).take(LISTED_MAX).map(|lock| HeldGroup {
@@ -80,6 +80,7 @@ pub(crate) struct AskReport(String);
 
 impl Question for AskReport {
     const NAME: &'static str = "queue-report";
+    type Answerer = Admin;
     type Answer = (Report, Vec<Consumer>);
 
     async fn answer(self, admin: &Admin) -> Option<Self::Answer> {

@@ -8,7 +8,7 @@ use api_admin::State;
 use api_wire::error::{ApiError, service_unavailable};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use node_core::routing::catalog::Partition;
-use node_core::routing::router::ServiceCallError;
+use node_core::routing::router::{Question, ServiceCallError};
 use node_core::service::Backend;
 use prost::Message;
 use raft::command::queue::Delivered;
@@ -17,7 +17,6 @@ use raft::types::GroupId;
 use serde::{Deserialize, Serialize};
 
 use crate::Admin;
-use crate::nodes::{self, Question};
 
 /// The most messages that a read examines while it holds the partition's lock.
 const EXAMINED_MAX: usize = 2_000;
@@ -85,7 +84,7 @@ impl Read {
         for _ in 0..ATTEMPTS {
             let answer = tokio::select! {
                 biased;
-                answer = nodes::ask_leader(backend, at, &self) => answer,
+                answer = backend.router.ask_leader(at, &self) => answer,
                 never = keep_waking(backend, at) => match never {},
             };
             if !matches!(answer, Err(ServiceCallError::Lost)) {
@@ -136,6 +135,7 @@ impl Read {
 
 impl Question for Read {
     const NAME: &'static str = "read-queue";
+    type Answerer = Admin;
     type Answer = Batch;
 
     async fn answer(self, admin: &Admin) -> Option<Batch> {
@@ -168,6 +168,7 @@ pub(crate) struct Wake(u64);
 
 impl Question for Wake {
     const NAME: &'static str = "wake";
+    type Answerer = Admin;
     type Answer = ();
 
     async fn answer(self, admin: &Admin) -> Option<()> {
@@ -185,7 +186,7 @@ async fn keep_waking(backend: &Backend, partition: &Partition) -> Infallible {
     loop {
         for node in partition.replicas.iter() {
             let is_open = backend.groups.get(partition.group).is_some();
-            if is_open || nodes::ask(backend, *node, &wake).await.is_some() {
+            if is_open || backend.router.ask(*node, &wake).await.is_some() {
                 break;
             }
         }

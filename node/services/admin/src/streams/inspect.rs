@@ -8,6 +8,7 @@ use api_kinesis::{HashKey, ShardId};
 use api_wire::error::ApiError;
 use api_wire::validation::Enumeration;
 use futures::future::join_all;
+use node_core::routing::router::Question;
 use node_core::service::Backend;
 use node_kinesis::{Kinesis, Progress, StreamReader};
 use raft::command::catalog::{ShardPhase, ShardRecord};
@@ -18,7 +19,6 @@ use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
 use super::leases;
-use crate::nodes::{self, Question};
 use crate::{Admin, Context, parked, resources};
 
 /// Rates are averages over this time.
@@ -38,7 +38,7 @@ pub(crate) async fn inspect_stream(
     let arn = api_admin::parse_arn(&input.arn)?;
     let question =
         SurveyStream { arn: arn.to_string(), tables: leases::tables(context, arn.region) };
-    let surveys = nodes::ask_all(backend, &question).await;
+    let surveys = backend.router.ask_all(&question).await;
     let readers = merge(surveys.values().flat_map(|survey| &survey.readers));
 
     let (mut shards, mut questions) = (Vec::new(), BTreeMap::<_, MeasureLag>::new());
@@ -54,7 +54,7 @@ pub(crate) async fn inspect_stream(
             questions.entry(*node).or_default().0.extend(position);
         }
     }
-    let asked = questions.iter().map(|(node, question)| nodes::ask(backend, *node, question));
+    let asked = questions.iter().map(|(node, question)| backend.router.ask(*node, question));
     let lags: Vec<_> = join_all(asked).await.into_iter().flatten().flatten().collect();
     let consumers = readers.into_iter().enumerate().map(|(at, (kind, reader))| {
         let own: Vec<u64> = lags.iter().filter(|lag| lag.0 == at).map(|lag| lag.1).collect();
@@ -138,6 +138,7 @@ struct Load {
 
 impl Question for SurveyStream {
     const NAME: &'static str = "survey-stream";
+    type Answerer = Admin;
     type Answer = Survey;
 
     async fn answer(self, admin: &Admin) -> Option<Survey> {
@@ -205,6 +206,7 @@ pub(crate) struct MeasureLag(Vec<(usize, u64, Progress)>);
 
 impl Question for MeasureLag {
     const NAME: &'static str = "measure-lag";
+    type Answerer = Admin;
     type Answer = Vec<(usize, u64)>;
 
     async fn answer(self, admin: &Admin) -> Option<Self::Answer> {

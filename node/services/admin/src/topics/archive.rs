@@ -5,13 +5,13 @@ use api_wire::error::{ApiError, service_unavailable};
 use api_wire::types::MessageId;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use node_core::routing::router::Question;
 use raft::command::topic::List;
 use raft::machine::topic::LogMessage;
 use raft::types::{GroupId, Millis};
 use serde::{Deserialize, Serialize};
 
 use crate::matcher::{Matcher, foreign_token, is_named, reject_options};
-use crate::nodes::{self, Question};
 use crate::{Admin, Context, resources};
 
 /// The most that one call scans. Its last message may exceed the bytes.
@@ -42,7 +42,7 @@ pub(crate) async fn peek(context: &Context<'_>, peek: Peek) -> Result<Page, ApiE
         from: next,
         since_ms: kept_since_ms.max(peek.start_time.unwrap_or(0)),
     };
-    let read = nodes::ask_leader(backend, log, &question).await;
+    let read = backend.router.ask_leader(log, &question).await;
     let (stored, at_end) = read.map_err(|_| service_unavailable())?;
 
     let mut page = Page { at_end, ..Page::default() };
@@ -86,6 +86,7 @@ pub(crate) struct Archived {
 
 impl Question for ReadArchive {
     const NAME: &'static str = "read-archive";
+    type Answerer = Admin;
     type Answer = (Vec<Archived>, bool);
 
     async fn answer(self, admin: &Admin) -> Option<Self::Answer> {

@@ -8,6 +8,7 @@ use api_sns::subscription_attributes::SubscriptionSettings;
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, service_unavailable};
 use node_core::routing::catalog::View;
+use node_core::routing::router::Question;
 use node_core::service::Backend;
 use node_sns::{Sns, SubscriptionCounts};
 use prost::Message;
@@ -19,7 +20,6 @@ use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
 use crate::matcher::foreign_token;
-use crate::nodes::{self, Question};
 use crate::{Admin, Context, parked, resources};
 
 /// The most subscriptions on a page. It also ends with the one that reaches the bytes.
@@ -84,7 +84,7 @@ async fn gather(
 ) -> Vec<Option<Listing>> {
     let groups: Vec<u64> = topics.iter().map(|topic| topic.partition(0).group.0).collect();
     let question = ListSubscriptions { groups, after: after.map(|id| id.0) };
-    let mut answers = nodes::ask_all(backend, &question).await;
+    let mut answers = backend.router.ask_all(&question).await;
     let newest = (0..topics.len()).map(|at| {
         let listings = answers.values_mut().filter_map(|answer| answer.get_mut(at)?.take());
         listings.max_by_key(|listing| listing.applied)
@@ -98,7 +98,7 @@ async fn gather(
     });
     let question = CountDeliveries(ids.collect());
     // Only nodes that answered are asked, so a dead one delays the call once.
-    let asked = answers.keys().map(|node| nodes::ask(backend, *node, &question));
+    let asked = answers.keys().map(|node| backend.router.ask(*node, &question));
     let counts = futures::future::join_all(asked).await;
     let all = listings.iter_mut().flatten().flat_map(|listing| &mut listing.subscriptions);
     for (at, subscription) in all.enumerate() {
@@ -134,6 +134,7 @@ pub(crate) struct ListSubscriptions {
 
 impl Question for ListSubscriptions {
     const NAME: &'static str = "list-subscriptions";
+    type Answerer = Admin;
     type Answer = Vec<Option<Listing>>;
 
     async fn answer(self, admin: &Admin) -> Option<Self::Answer> {
@@ -197,6 +198,7 @@ type Counted = (Option<SubscriptionCounts>, Option<u64>);
 
 impl Question for CountDeliveries {
     const NAME: &'static str = "count-deliveries";
+    type Answerer = Admin;
     type Answer = Vec<Counted>;
 
     async fn answer(self, admin: &Admin) -> Option<Vec<Counted>> {

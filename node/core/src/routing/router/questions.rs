@@ -1,0 +1,114 @@
+//! Asks one node, all nodes or a leader for what they know locally. This needs no majority.
+//!
+//! A question is a service call whose head is the question's name. The payloads are JSON. Only
+//! nodes can make such calls, so the asking node must have checked its caller's permissions.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use bytes::Bytes;
+use futures::future::join_all;
+use raft::peers::pb::{ServiceCall, ServiceMessage};
+use raft::types::NodeId;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use super::{Router, ServiceCallError};
+use crate::routing::catalog::Partition;
+
+/// How long a leader may take to answer.
+const LEADER_TIMEOUT: Duration = Duration::from_secs(5);
+/// A larger answer is not sent. It leaves room in a message between peers.
+const ANSWER_BYTES_MAX: usize = 48 << 20;
+
+/// The part of a node that answers some questions.
+pub trait Answerer {
+    /// A service's signing name, or [`NODE`](crate::routing::local::NODE).
+    const SERVICE: &'static str;
+    /// Whether askers try to connect to a node that seems to be down. They then never miss a node
+    /// that has just restarted, but wait longer for one that is cut off.
+    const IS_WORTH_CONNECTING: bool;
+}
+
+/// A question to a node.
+pub trait Question: Serialize + DeserializeOwned {
+    /// Its name between nodes. An incompatible change needs a new name.
+    const NAME: &'static str;
+    /// How long a node may take to answer.
+    const TIMEOUT: Duration = Duration::from_secs(1);
+    type Answerer: Answerer;
+    type Answer: Serialize + DeserializeOwned;
+
+    /// `None` if this node cannot answer.
+    fn answer(self, answerer: &Self::Answerer) -> impl Future<Output = Option<Self::Answer>>;
+}
+
+impl Router {
+    /// The members of the cluster. Without a catalog, a node knows only itself.
+    pub fn members(&self) -> Vec<NodeId> {
+        let nodes = self.local.catalog.get().map(|catalog| catalog.nodes()).unwrap_or_default();
+        let others = nodes.iter().map(|node| NodeId(node.node_id));
+        others.filter(|node| *node != self.me()).chain([self.me()]).collect()
+    }
+
+    /// This node's id.
+    pub fn me(&self) -> NodeId {
+        self.peers.me()
+    }
+
+    /// The answers of all nodes that gave one in time, including this node.
+    pub async fn ask_all<Q: Question>(&self, question: &Q) -> BTreeMap<NodeId, Q::Answer> {
+        let nodes = self.members().into_iter();
+        let answers =
+            nodes.map(|node| async move { Some((node, self.ask(node, question).await?)) });
+        join_all(answers).await.into_iter().flatten().collect()
+    }
+
+    /// The answer of one node, if it gives one in time.
+    pub async fn ask<Q: Question>(&self, node: NodeId, question: &Q) -> Option<Q::Answer> {
+        let asking = async {
+            if Q::Answerer::IS_WORTH_CONNECTING && node != self.me() {
+                self.peers.services(node)?.connect_now().await;
+            }
+            self.call_service_at(node, call(question), Q::TIMEOUT).await
+        };
+        let answer = tokio::time::timeout(Q::TIMEOUT, asking).await.ok()??;
+        serde_json::from_slice(&answer.payload).ok()
+    }
+
+    /// The answer of the leader of a partition that is not parked.
+    ///
+    /// # Errors
+    /// See [`ServiceCallError`].
+    pub async fn ask_leader<Q: Question>(
+        &self,
+        partition: &Partition,
+        question: &Q,
+    ) -> Result<Q::Answer, ServiceCallError> {
+        let answer = self.call_service(partition, call(question), LEADER_TIMEOUT).await?;
+        serde_json::from_slice(&answer.payload).map_err(|_| ServiceCallError::Lost)
+    }
+}
+
+/// Answers `asked`, whose head is `Q`'s name.
+pub async fn answer_as<Q: Question>(
+    answerer: &Q::Answerer,
+    asked: ServiceMessage,
+) -> Option<ServiceMessage> {
+    // Until its first yield, an answer holds up the other calls on its link.
+    tokio::task::yield_now().await;
+    let question: Q = serde_json::from_slice(&asked.payload).ok()?;
+    let answer = message("", &question.answer(answerer).await?)?;
+    (answer.payload.len() <= ANSWER_BYTES_MAX).then_some(answer)
+}
+
+fn call<Q: Question>(question: &Q) -> ServiceCall {
+    ServiceCall { service: Q::Answerer::SERVICE.to_owned(), message: message(Q::NAME, question) }
+}
+
+fn message(name: &'static str, value: &impl Serialize) -> Option<ServiceMessage> {
+    Some(ServiceMessage {
+        head: Bytes::from_static(name.as_bytes()),
+        payload: serde_json::to_vec(value).ok()?.into(),
+    })
+}
