@@ -97,7 +97,7 @@ impl Stream {
                 peek.shard_id = shard.clone();
                 viewer.run(&mut client, shared, peek).await?;
             }
-            Stream::Stats(stats) => stats::run(env, Client(client), shared, stats).await?,
+            Stream::Stats(stats) => stats::run(&mut client, shared, stats).await?,
             Stream::Tail(tail) => {
                 let (stop, client) = (node_client::stop_on_signal()?, &mut Client(client));
                 stop.run_until_cancelled(tail::run(client, shared, tail)).await.transpose()?;

@@ -1,6 +1,7 @@
 //! Amazon Kinesis Data Streams on a node. A stream is a resource in the catalog, and each of its
 //! shards is a group with a shard machine (`raft::machine::shard`).
 
+use std::collections::BTreeMap;
 use std::future::ready;
 use std::sync::Arc;
 
@@ -51,6 +52,11 @@ impl Kinesis {
     pub fn new(config: KinesisConfig) -> Kinesis {
         let (streams, read_ahead) = Default::default();
         Kinesis { config, streams, read_ahead }
+    }
+
+    /// What this node has counted for a stream, by shard.
+    pub fn traffic(&self, key: &ResourceKey) -> BTreeMap<u32, api_admin::ShardTraffic> {
+        self.streams.traffic(key)
     }
 
     /// A stream's fan-out consumers, with what this node has pushed to them.

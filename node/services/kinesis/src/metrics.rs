@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use api_admin::ShardTraffic;
 use api_kinesis::ShardId;
 use node_core::metrics::Page;
 use parking_lot::Mutex;
@@ -142,6 +143,21 @@ impl Streams {
             (progress.version >= of.created_ms).then_some((*shard, *progress))
         });
         shards.collect()
+    }
+
+    /// A stream's counters, by shard.
+    pub(crate) fn traffic(&self, stream: &ResourceKey) -> BTreeMap<u32, ShardTraffic> {
+        let traffic = |totals: &ShardTotals| ShardTraffic {
+            records_in: totals.records_in,
+            bytes_in: totals.bytes_in,
+            records_out: totals.records_out,
+            bytes_out: totals.bytes_out,
+            throttled: totals.writes_throttled + totals.reads_throttled,
+            behind_millis: totals.age.at(Instant::now()).map(|age| age.as_millis() as u64),
+        };
+        let streams = self.0.lock();
+        let shards = streams.get(stream).into_iter().flatten();
+        shards.map(|(shard, totals)| (*shard, traffic(totals))).collect()
     }
 
     /// Writes the counters of existing shards to `page`, and drops the others. `first` returns the

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The commands for resources: commands.py URL, with MILLRACE_BINARY and MILLRACE_ADMIN."""
+"""The commands for resources: commands.py URL, with MILLRACE_BINARY."""
 
 import json
 import os
@@ -145,6 +145,7 @@ def streams_and_hostile_bodies(run):
     equal([it["RecordsIn"] for it in run.json("stream stats clicks --seconds 1")], [0, 0])
     hostile = "\x1b[2J\x9b\u202e\nforged"
     shard = run.json(f"stream put clicks '{hostile}' '{hostile}'")["ShardId"]
+    equal(sum(it["Traffic"]["RecordsIn"] for it in run.json("stream show clicks")["Shards"]), 1)
     for line in "peek clicks", "peek clicks --output json", "tail clicks --from-beginning --count 1":
         shown = run(f"stream {line}")
         assert "\\nforged" in shown and shown.replace("\n", "").isprintable(), shown

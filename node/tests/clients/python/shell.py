@@ -1,4 +1,4 @@
-"""Runs `millrace` against the URL in the first argument, with MILLRACE_BINARY and MILLRACE_ADMIN."""
+"""Runs `millrace` against the URL in the first argument, with MILLRACE_BINARY."""
 
 import contextlib
 import http.client
@@ -38,7 +38,7 @@ class Shell:
     @contextlib.contextmanager
     def start(self, line, **streams):
         env = {"AWS_ACCESS_KEY_ID": self.caller.key, "AWS_SECRET_ACCESS_KEY": self.caller.secret}
-        env |= {"AWS_ENDPOINT_URL": URL, "MILLRACE_ADMIN": os.environ["MILLRACE_ADMIN"], "HOME": self.directory.name}
+        env |= {"AWS_ENDPOINT_URL": URL, "HOME": self.directory.name}
         env["TERM"] = "xterm"
         streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE} | streams
         words = [os.environ["MILLRACE_BINARY"], *shlex.split(line)]

@@ -23,7 +23,6 @@ fn drills_and_every_command() {
         let mut script = venv::script(name);
         root::sign_in(&mut script)
             .env("MILLRACE_BINARY", harness::millrace_command().get_program())
-            .env("MILLRACE_ADMIN", ports.address(2).to_string())
             .arg(format!("http://{}", ports.address(0)));
         assert!(script.status().unwrap().success());
     }

@@ -13,7 +13,6 @@ fn files_pipes_and_cameras_are_recorded_through_failures() {
     cluster.await_level(0);
     root::sign_in(&mut script)
         .env("MILLRACE_BINARY", millrace_command().get_program())
-        .env("MILLRACE_ADMIN", cluster.admin(0).to_string())
         .env("CAMERA_ADDRESS", cluster.spare_address().to_string())
         .args(cluster.endpoints());
     pass_with_kills(script, &mut cluster);

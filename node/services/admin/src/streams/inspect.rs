@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use api_admin::{ConsumerKind, OnResource, Shard, Stream, StreamConsumer};
+use api_admin::{ConsumerKind, OnResource, Shard, ShardTraffic, Stream, StreamConsumer};
 use api_kinesis::{HashKey, ShardId};
 use api_wire::error::ApiError;
 use api_wire::validation::Enumeration;
@@ -47,7 +47,8 @@ pub(crate) async fn inspect_stream(
             .iter()
             .filter_map(|(node, survey)| Some((node, survey.loads.get(&shard.group)?)));
         let newest = loads.max_by_key(|(_, load)| load.applied);
-        shards.push(shown(shard, newest.map(|(_, load)| load)));
+        let counted = surveys.values().filter_map(|survey| survey.traffic.get(&shard.number));
+        shards.push(shown(shard, newest.map(|(_, load)| load), total(counted)));
         let Some((node, _)) = newest else { continue };
         for (at, (_, reader)) in readers.iter().enumerate() {
             let position = unread(reader, shard).map(|progress| (at, shard.group, progress));
@@ -74,6 +75,7 @@ pub(crate) async fn inspect_stream(
         retention_hours: stream.settings.retention_ms() / 3_600_000,
         shards,
         consumers: consumers.collect(),
+        nodes: surveys.keys().map(|node| node.0).collect(),
     })
 }
 
@@ -100,7 +102,19 @@ fn unread(reader: &StreamReader, shard: &ShardRecord) -> Option<Progress> {
         .then_some(progress)
 }
 
-fn shown(shard: &ShardRecord, load: Option<&Load>) -> Shard {
+/// Combines the counters of the nodes, each of which counts the calls that it has answered.
+fn total<'a>(counted: impl Iterator<Item = &'a ShardTraffic>) -> ShardTraffic {
+    counted.fold(ShardTraffic::default(), |sum, one| ShardTraffic {
+        records_in: sum.records_in + one.records_in,
+        bytes_in: sum.bytes_in + one.bytes_in,
+        records_out: sum.records_out + one.records_out,
+        bytes_out: sum.bytes_out + one.bytes_out,
+        throttled: sum.throttled + one.throttled,
+        behind_millis: sum.behind_millis.max(one.behind_millis),
+    })
+}
+
+fn shown(shard: &ShardRecord, load: Option<&Load>, traffic: ShardTraffic) -> Shard {
     let key = |bytes: &[u8], default| HashKey::from_bytes(bytes).unwrap_or(default).to_string();
     Shard {
         id: ShardId(shard.number).to_string(),
@@ -111,6 +125,7 @@ fn shown(shard: &ShardRecord, load: Option<&Load>) -> Shard {
         stored_bytes: load.map(|load| load.stored_bytes),
         record_rate: load.map(|load| load.records as f64 / RATE_SECONDS as f64),
         byte_rate: load.map(|load| load.bytes as f64 / RATE_SECONDS as f64),
+        traffic,
     }
 }
 
@@ -125,6 +140,8 @@ pub(crate) struct SurveyStream {
 pub(crate) struct Survey {
     /// By the shard's group.
     loads: BTreeMap<u64, Load>,
+    /// By the shard's number.
+    traffic: BTreeMap<u32, ShardTraffic>,
     readers: Vec<Reader>,
 }
 
@@ -174,6 +191,7 @@ impl Question for SurveyStream {
             .filter_map(|shard| Some((shard.group, load(backend, GroupId(shard.group))?)));
         Some(Survey {
             loads: loads.collect(),
+            traffic: backend.with_service(|kinesis: &Kinesis| kinesis.traffic(&key))?,
             readers: readers.take(POSITIONS_MAX.div_ceil(content.shards.len().max(1))).collect(),
         })
     }
@@ -255,4 +273,15 @@ async fn lag_ms(
     }
     let read = group.read_payloads(found).await.ok()?;
     read.records.first().map_or(Some(0), |record| age(record.arrived_ms))
+}
+
+#[test]
+fn counters_of_nodes_are_summed_and_lags_are_not() {
+    let node = |records_in, behind_millis| ShardTraffic {
+        records_in,
+        behind_millis,
+        ..ShardTraffic::default()
+    };
+    let nodes = [node(3, Some(9)), node(4, None), node(5, Some(2))];
+    assert_eq!(total(nodes.iter()), node(12, Some(9)));
 }
