@@ -15,12 +15,12 @@ node_core::permissions! { Analytics, |context, input|
     ListApplicationsInput => context.authorize(&context.action(), &Target::any(), &Keys::default());
     DiscoverInputSchemaInput => {
         context.authorize(&context.action(), &Target::any(), &Keys::default())?;
-        node_iam::pass_role(context, &input.service_execution_role, PRINCIPAL)
+        node_identity::pass_role(context, &input.service_execution_role, PRINCIPAL)
     };
     UpdateApplicationInput => {
         check(context, &context.action(), &input.application_name, &Keys::default())?;
         let role = input.service_execution_role_update.as_ref();
-        role.map_or(Ok(()), |role| node_iam::pass_role(context, role, PRINCIPAL))
+        role.map_or(Ok(()), |role| node_identity::pass_role(context, role, PRINCIPAL))
     };
     ListTagsForResourceInput => check_arn(context, &input.resource_arn, &Keys::default());
     TagResourceInput => check_arn(context, &input.resource_arn, &request_tags(pairs(&input.tags)));
@@ -41,7 +41,7 @@ fn create(request: &Request<'_>, input: &CreateApplicationInput) -> Result<()> {
     if input.tags.is_some() {
         check(request, "kinesisanalytics:TagResource", &input.application_name, &keys)?;
     }
-    node_iam::pass_role(request, &input.service_execution_role, PRINCIPAL)
+    node_identity::pass_role(request, &input.service_execution_role, PRINCIPAL)
 }
 
 fn check_arn(request: &Request<'_>, arn: &str, keys: &Keys) -> Result<()> {

@@ -5,12 +5,12 @@ use api_iam::{AccessKey, AccessKeyMetadata, StatusType, UpdateAccessKeyInput, id
 use api_policy_engine::Principal;
 use api_wire::validation::Enumeration;
 use node_core::service::Request;
+use node_identity::change::Change;
+use node_identity::credentials::new_secret;
+use node_identity::directory::Directory;
+use node_identity::entity::{ACCOUNT, CLUSTER_ACCOUNT, Entity, KEYS, Kind, SECRET, STATUS, USER};
 
 use crate::Result;
-use crate::change::Change;
-use crate::credentials::new_secret;
-use crate::directory::Directory;
-use crate::entity::{ACCOUNT, CLUSTER_ACCOUNT, Entity, KEYS, Kind, SECRET, STATUS, USER};
 
 const KEYS_PER_USER: Quota = Quota("AccessKeysPerUser", 2);
 

@@ -6,12 +6,12 @@
 
 use api_iam::errors::{already_exists, no_such_entity};
 use api_iam::{ClusterAccount, CreateAccountInput, RootCredentials};
+use node_identity::change::Change;
+use node_identity::directory::Directory;
+use node_identity::entity::{ACCOUNT, ALIAS, CLUSTER_ACCOUNT, Entity, ID, KEYS, Kind, SECRET};
 
 use crate::Result;
 use crate::access_keys;
-use crate::change::Change;
-use crate::directory::Directory;
-use crate::entity::{ACCOUNT, ALIAS, CLUSTER_ACCOUNT, Entity, ID, KEYS, Kind, SECRET};
 
 /// The lowest generated account id. Leading zeros get lost in YAML and spreadsheets.
 const FIRST_ID: u64 = 100_000_000_000;
@@ -89,28 +89,5 @@ pub(crate) fn root_credentials(key: &Entity<'_>) -> RootCredentials {
         account_id: key.text(ACCOUNT).into(),
         access_key_id: key.name().into(),
         secret_access_key: key.text(SECRET).into(),
-    }
-}
-
-impl<'a> Directory<'a> {
-    /// An account's record, or an empty one that is not stored yet.
-    pub(crate) fn account_record(&self, id: &str) -> Entity<'a> {
-        self.find(Kind::Account, id).unwrap_or_else(|| {
-            let mut account = Entity::created_at(0);
-            account.place(Kind::Account, id, None, id);
-            account
-        })
-    }
-}
-
-impl Change<'_> {
-    /// Stores a user or an account. An account's first record counts towards the quota.
-    pub(crate) fn put_owner(&self, mut owner: Entity<'_>) -> Result {
-        if owner.is(Kind::Account) && self.find(Kind::Account, owner.name()).is_none() {
-            self.check_room(Kind::Account)?;
-            owner.0.to_mut().created_ms = self.now_ms;
-        }
-        self.put(owner);
-        Ok(())
     }
 }

@@ -4,10 +4,10 @@ use api_iam::AttachedPolicy;
 use api_iam::documents::{compact, url_encoded};
 use api_iam::errors::{Quota, limit_exceeded, no_such_entity, not_found};
 use api_policy_engine::PolicyKind;
+use node_identity::change::Change;
+use node_identity::directory::Directory;
+use node_identity::entity::{ATTACHED, BOUNDARY, Entity, INLINE, Kind};
 
-use crate::change::Change;
-use crate::directory::Directory;
-use crate::entity::{ATTACHED, BOUNDARY, Entity, INLINE, Kind};
 use crate::{Result, policies};
 
 /// The quota of attached policies, and the size of all inline policies together.

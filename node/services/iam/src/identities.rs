@@ -6,12 +6,12 @@ use api_iam::{
     CreateInstanceProfileInput, CreateRoleInput, CreateUserInput, UpdateRoleInput, User,
 };
 use api_policy_engine::PolicyKind;
-
-use crate::change::Change;
-use crate::directory::Directory;
-use crate::entity::{
+use node_identity::change::Change;
+use node_identity::directory::Directory;
+use node_identity::entity::{
     ATTACHED, DESCRIPTION, Entity, GROUPS, INLINE, KEYS, Kind, POLICY, ROLE, SESSION_SECONDS, USER,
 };
+
 use crate::{Context, Result, access_keys, attachments, policies, replies, tags};
 
 const GROUPS_PER_USER: Quota = Quota("GroupsPerUser", 10);

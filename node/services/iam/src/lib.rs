@@ -1,7 +1,6 @@
 //! AWS IAM: accounts, users, groups, roles, their policies and their credentials.
 //!
-//! Each [`Entity`] is a record in the catalog, so every node reads it locally through a
-//! [`Directory`]. `operations` lists the handlers, and `change` commits what they write.
+//! `operations` lists the handlers. [`node_identity`] has the records that they read and write.
 
 use std::sync::Arc;
 
@@ -9,14 +8,11 @@ use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use node_core::access::{Credentials, Target};
 use node_core::service::{Backend, Service};
+use node_identity::{Directory, Kind, credentials};
 
 mod access_keys;
 mod accounts;
 mod attachments;
-mod change;
-mod credentials;
-mod directory;
-mod entity;
 mod identities;
 mod operations;
 mod permissions;
@@ -24,14 +20,8 @@ mod policies;
 mod providers;
 mod replies;
 mod retire;
-mod service_roles;
 mod simulate;
 mod tags;
-
-pub use credentials::{Issued, issue, prepare_sessions, signing_key};
-pub use directory::Directory;
-pub use entity::{Entity, Kind};
-pub use service_roles::{ServiceSession, pass_role, service_session};
 
 type Context<'a> = node_core::service::Context<'a, Iam>;
 type Result<T = ()> = std::result::Result<T, ApiError>;

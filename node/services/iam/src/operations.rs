@@ -3,15 +3,15 @@
 
 use api_iam::errors::no_such_entity;
 use api_iam::*;
+use node_identity::change::{Change, commit};
+use node_identity::directory::{Directory, catch_up, read};
+use node_identity::entity::Kind::{Group, Policy, Profile, Provider, Role, User};
+use node_identity::entity::{ALIAS, INLINE, Kind};
 use serde::Serialize;
 
 use crate::attachments::{
     attach, attached, delete_inline, detach, get_inline, put_boundary, put_inline,
 };
-use crate::change::{Change, commit};
-use crate::directory::{Directory, catch_up, read};
-use crate::entity::Kind::{Group, Policy, Profile, Provider, Role, User};
-use crate::entity::{ALIAS, INLINE, Kind};
 use crate::policies::Usage;
 use crate::retire::retire;
 use crate::simulate::{simulate_custom_policy, simulate_principal_policy};

@@ -3,10 +3,10 @@
 use api_iam::*;
 use api_policy_engine::{Keys, Principal};
 use node_core::access::{CredentialsKind, Target};
+use node_identity::directory::read;
+use node_identity::entity::Kind::{Group, Policy, Profile, Provider, Role, User};
+use node_identity::entity::{BOUNDARY, CLUSTER_ACCOUNT, Entity, Kind};
 
-use crate::directory::read;
-use crate::entity::Kind::{Group, Policy, Profile, Provider, Role, User};
-use crate::entity::{BOUNDARY, CLUSTER_ACCOUNT, Entity, Kind};
 use crate::{Context, Iam, Result, providers, simulate, tags};
 
 node_core::permissions! { Iam, |context, input|

@@ -12,13 +12,13 @@ use api_iam::{
 use api_policy_engine::PolicyKind;
 use api_wire::error::ApiError;
 use api_wire::timestamp::Timestamp;
-
-use crate::change::Change;
-use crate::directory::{AWS_POLICIES, Directory};
-use crate::entity::{
+use node_identity::change::Change;
+use node_identity::directory::{AWS_POLICIES, Directory};
+use node_identity::entity::{
     ATTACHED, BOUNDARY, DEFAULT_VERSION, DESCRIPTION, Entity, Kind, LAST_VERSION, VERSION_TIMES,
     VERSIONS,
 };
+
 use crate::replies::{self, Listed};
 use crate::{Context, Result, tags};
 

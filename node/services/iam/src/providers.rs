@@ -5,9 +5,9 @@ use api_iam::{
     CreateOpenIdConnectProviderInput, GetOpenIdConnectProviderOutput,
     OpenIdConnectProviderListEntry,
 };
+use node_identity::change::Change;
+use node_identity::entity::{CLIENT_IDS, Entity, Kind, THUMBPRINTS};
 
-use crate::change::Change;
-use crate::entity::{CLIENT_IDS, Entity, Kind, THUMBPRINTS};
 use crate::{Result, replies, tags};
 
 const CLIENT_IDS_PER_PROVIDER: Quota = Quota("ClientIdsPerOpenIdConnectProvider", 100);

@@ -7,8 +7,8 @@ use api_iam::{
     Tag, User,
 };
 use api_wire::page::{self, List};
+use node_identity::entity::{BOUNDARY, DESCRIPTION, Entity, POLICY};
 
-use crate::entity::{BOUNDARY, DESCRIPTION, Entity, POLICY};
 use crate::{Context, Result};
 
 /// The size of a page unless the request has `MaxItems`.

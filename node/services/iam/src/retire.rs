@@ -13,15 +13,15 @@ use bytes::Bytes;
 use futures::{StreamExt, TryStreamExt, stream};
 use node_core::service::Request;
 use node_core::service::client::unexpected_reply;
+use node_identity::change::{Change, Edit, commit, plan};
+use node_identity::directory::catch_up;
+use node_identity::entity::{Entity, POLICY};
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, RejectionReason, ResourceKey, ResourceRecord, SetAttributes,
     SetStream,
 };
 
 use crate::Result;
-use crate::change::{Change, Edit, commit, plan};
-use crate::directory::catch_up;
-use crate::entity::{Entity, POLICY};
 
 /// The records to search in one read of the catalog.
 const PAGE_RECORDS: usize = 256;

@@ -11,9 +11,9 @@ use api_policy_engine::{Identity, Keys, Policy, PolicyKind, Principal, Request, 
 use api_wire::arn::Arn;
 use api_wire::timestamp::utc;
 use node_core::access::Target;
+use node_identity::directory::{catch_up, read};
+use node_identity::entity::{CLUSTER_ACCOUNT, Kind};
 
-use crate::directory::{catch_up, read};
-use crate::entity::{CLUSTER_ACCOUNT, Kind};
 use crate::{Context, Result};
 
 /// The size of all policies in one list of a request.

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use api_iam::Tag;
 use api_iam::errors::{invalid_input, limit_exceeded};
+use node_identity::change::Change;
+use node_identity::entity::{Entity, Kind};
 
 use crate::Result;
-use crate::change::Change;
-use crate::entity::{Entity, Kind};
 
 const TAGS_MAX: usize = 50;
 

@@ -6,7 +6,7 @@ use api_kms::{EncryptionContext, GrantConstraints};
 use api_wire::arn::Arn;
 use api_wire::types::AccountId;
 use node_core::access::Principal;
-use node_iam::{Directory, Kind};
+use node_identity::{Directory, Kind};
 use raft::machine::catalog::Catalog;
 use serde::{Deserialize, Serialize};
 

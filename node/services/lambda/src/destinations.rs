@@ -14,7 +14,7 @@ use node_core::service::destinations::{Transfer, TransferError};
 use node_core::service::{
     Backend, CallError, CallInput, InternalCall, fresh_invocation, random_id,
 };
-use node_iam::service_session;
+use node_identity::service_session;
 use serde_json::json;
 
 use crate::events::{self, Event};

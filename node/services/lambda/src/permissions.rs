@@ -19,7 +19,7 @@ node_core::permissions! { Lambda, |context, input|
     ListFunctionsInput => context.authorize(&context.action(), &Target::any(), &Keys::default());
     UpdateFunctionConfigurationInput => {
         check_function(context, &context.action(), &input.function_name, &Keys::default())?;
-        input.role.iter().try_for_each(|role| node_iam::pass_role(context, role, PRINCIPAL))
+        input.role.iter().try_for_each(|role| node_identity::pass_role(context, role, PRINCIPAL))
     };
     AddPermissionInput => {
         let qualifier = input.qualifier.as_deref();
@@ -78,7 +78,7 @@ fn create(request: &Request<'_>, input: &CreateFunctionInput) -> Result<(), ApiE
     if input.tags.as_ref().is_some_and(|tags| !tags.is_empty()) {
         check_function(request, "lambda:TagResource", &input.function_name, &keys)?;
     }
-    node_iam::pass_role(request, &input.role, PRINCIPAL)
+    node_identity::pass_role(request, &input.role, PRINCIPAL)
 }
 
 /// The key `lambda:Principal` is that of the statement to remove.

@@ -36,7 +36,7 @@ pub(crate) async fn poll_invocations(context: &Context<'_>, input: RunnerRequest
     ensure!((1..=128).contains(&poll.runner.len()), "A runner's id must have 1 to 128 bytes.");
     let (backend, began) = (context.backend, Instant::now());
     let work = if partitions::find(backend).is_some() {
-        node_iam::prepare_sessions(context).await?;
+        node_identity::prepare_sessions(context).await?;
         context.service.invoker.poll(poll).await.map_err(|_| service_unavailable())
     } else {
         let key = partitions::key();
@@ -66,7 +66,7 @@ pub(crate) async fn put_function_logs(context: &Context<'_>, input: RunnerReques
     let Backend { access, catalog, .. } = context.backend;
     let arn = Arn::new("lambda", &logs.region, &logs.account, &format!("function:{}", logs.name))
         .to_string();
-    let sender = node_iam::service_session(access, catalog, PRINCIPAL, &arn, &logs.role);
+    let sender = node_identity::service_session(access, catalog, PRINCIPAL, &arn, &logs.role);
     let events =
         logs.lines.into_iter().map(|(time_ms, message)| node_logs::Event { time_ms, message });
     let id = digest(&SHA256, format!("{} {}", logs.sequence, logs.stream).as_bytes());

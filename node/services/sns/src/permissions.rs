@@ -119,7 +119,7 @@ fn check_endpoint_owner(request: &Request<'_>, address: &str, owner: Option<&str
 /// Checks that the caller may pass the role that a subscription's new attributes name, if any.
 pub(crate) fn check_role(request: &Request<'_>, attributes: &BTreeMap<String, String>) -> Checked {
     let role = subscription_attributes::SubscriptionSettings::of(attributes).role;
-    role.map_or(Ok(()), |role| node_iam::pass_role(request, &role, PRINCIPAL))
+    role.map_or(Ok(()), |role| node_identity::pass_role(request, &role, PRINCIPAL))
 }
 
 fn endpoint_keys(protocol: &str, address: &str) -> Keys {

@@ -10,7 +10,7 @@ use api_sts::{
 use api_wire::arn::Arn;
 use node_core::access::CredentialsKind::{self, AssumedRole, LongTerm, SessionToken};
 use node_core::access::{Keys, Policy, PolicyKind, Target, request_tags};
-use node_iam::{Directory, Entity, Kind};
+use node_identity::{Directory, Entity, Kind};
 
 use crate::session::chained_attributes;
 use crate::{Context, Result, Sts};

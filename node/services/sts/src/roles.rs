@@ -9,7 +9,7 @@ use api_sts::{
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use node_core::access::{CredentialsKind, Identity, Mode, Principal};
-use node_iam::{Directory, Entity, Kind};
+use node_identity::{Directory, Entity, Kind};
 
 use crate::permissions::{find_role, may_assume, needed, role_target};
 use crate::session::{

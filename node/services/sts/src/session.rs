@@ -6,7 +6,7 @@ use api_sts::{AssumeRoleInput, Credentials, PolicyDescriptorType, specs};
 use api_wire::error::{ApiError, internal_failure, service_unavailable};
 use api_wire::timestamp::Timestamp;
 use node_core::access::{Mode, Policy, PolicyKind};
-use node_iam::{Directory, Kind};
+use node_identity::{Directory, Kind};
 
 use crate::{Context, Result};
 
@@ -58,7 +58,7 @@ pub(crate) async fn start(
     }
     check_policies(context, &session)?;
     let expiration = Timestamp::from_millis(session.expires_ms).ok_or_else(internal_failure)?;
-    let issued = node_iam::issue(context, session).await?;
+    let issued = node_identity::issue(context, session).await?;
     Ok(Started {
         percent: Some(percent),
         token_bytes: issued.token.len().try_into().ok(),

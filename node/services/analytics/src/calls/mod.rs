@@ -24,7 +24,7 @@ pub(crate) async fn start_application(
         } else if credentials::assume(backend, &before, &version.role).is_none() {
             Some(format!("{} is missing or does not trust {PRINCIPAL}.", version.role))
         } else {
-            node_iam::prepare_sessions(context).await?;
+            node_identity::prepare_sessions(context).await?;
             runners::obstacle(backend, &before).await?
         };
     // An error passes through `change`, which knows whether an earlier attempt succeeded.

@@ -236,7 +236,7 @@ fn outdated(application: &Application) -> ApiError {
 /// A session of a role, on behalf of an application.
 pub(crate) fn assume(backend: &Backend, key: &ResourceKey, arn: &str) -> Result<Requester> {
     let Backend { access, catalog, .. } = backend;
-    let role = node_iam::service_session(access, catalog, PRINCIPAL, &record::arn(key), arn);
+    let role = node_identity::service_session(access, catalog, PRINCIPAL, &record::arn(key), arn);
     // Terraform retries when it sees the first sentence.
     role.ok_or_else(|| {
         invalid(format!(

@@ -33,14 +33,14 @@ impl Sessions {
         if let Some(known) = all.get(&key).filter(|known| is_fresh(known, now_ms)) {
             return Some(known.clone());
         }
-        let session = node_iam::ServiceSession {
+        let session = node_identity::ServiceSession {
             account: &application.key.account,
             role_arn,
             name: &String::from_iter(application.key.name.chars().take(64)),
             keys: vec![(APPLICATION_ID.to_owned(), application.id.clone())],
             lifetime: Duration::from_millis(LIFETIME_MS),
         };
-        let (node_iam::Issued { access_key_id, secret, token }, _) = session.issue(backend)?;
+        let (node_identity::Issued { access_key_id, secret, token }, _) = session.issue(backend)?;
         let credentials =
             Credentials { access_key_id, secret, token, expires_ms: now_ms + LIFETIME_MS };
         all.insert(key, credentials.clone());
@@ -59,7 +59,7 @@ pub(crate) fn assume(
     role: &str,
 ) -> Option<Requester> {
     let arn = application.arn();
-    node_iam::service_session(&backend.access, &backend.catalog, PRINCIPAL, &arn, role)
+    node_identity::service_session(&backend.access, &backend.catalog, PRINCIPAL, &arn, role)
 }
 
 fn is_fresh(credentials: &Credentials, now_ms: u64) -> bool {

@@ -26,7 +26,7 @@ pub(super) fn settings(context: &Context<'_>, settings: &Settings, tags: &Tags) 
         settings.processing.function.as_ref().map(|own| &own.role_arn),
     ];
     for role in BTreeSet::from_iter(roles.into_iter().flatten()) {
-        node_iam::pass_role(context, role, PRINCIPAL)?;
+        node_identity::pass_role(context, role, PRINCIPAL)?;
         session(context, settings, role)?;
     }
     if let Some(function) = &settings.processing.function
@@ -94,7 +94,7 @@ pub(super) fn open_shards(
 fn session(context: &Context<'_>, settings: &Settings, role: &str) -> Result<Requester> {
     let (access, catalog) = (&context.backend.access, &context.backend.catalog);
     // Terraform retries when it sees the first sentence.
-    node_iam::service_session(access, catalog, PRINCIPAL, &settings.arn, role).ok_or_else(|| {
-        invalid(format!("Firehose is unable to assume role {role}. It must trust {PRINCIPAL}."))
-    })
+    node_identity::service_session(access, catalog, PRINCIPAL, &settings.arn, role).ok_or_else(
+        || invalid(format!("Firehose is unable to assume role {role}. It must trust {PRINCIPAL}.")),
+    )
 }

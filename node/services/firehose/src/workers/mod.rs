@@ -96,7 +96,7 @@ impl Engine {
     /// Assumes one of a stream's roles.
     fn session(&self, stream: &Stream, role_arn: &str) -> Result<Requester> {
         let (catalog, arn) = (&self.internal.catalog, &stream.settings.arn);
-        node_iam::service_session(&self.access, catalog, PRINCIPAL, arn, role_arn)
+        node_identity::service_session(&self.access, catalog, PRINCIPAL, arn, role_arn)
             .ok_or_else(|| failed(format!("Firehose cannot assume the role {role_arn}.")))
     }
 

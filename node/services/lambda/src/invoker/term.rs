@@ -140,7 +140,7 @@ impl Term {
     fn check_role(&self, found: &Resolved) -> Result<(), Outcome> {
         let Backend { access, catalog, .. } = &self.backend;
         let (arn, role) = (found.name.unqualified_arn(), &found.version.config.role);
-        match node_iam::service_session(access, catalog, PRINCIPAL, &arn, role) {
+        match node_identity::service_session(access, catalog, PRINCIPAL, &arn, role) {
             Some(_) => Ok(()),
             None => {
                 Err(Outcome::NotRun(format!("{role} is missing or does not trust {PRINCIPAL}")))
@@ -268,7 +268,7 @@ impl Term {
 
 fn environment(backend: &Backend, found: &Resolved) -> Option<Environment> {
     let (key, version, config) = (&found.name.key, &found.version, &found.version.config);
-    let session = node_iam::ServiceSession {
+    let session = node_identity::ServiceSession {
         account: &key.account,
         role_arn: &config.role,
         name: &key.name,

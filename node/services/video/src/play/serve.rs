@@ -134,12 +134,12 @@ async fn answer(video: &Video, arrival: &Arrival<'_>) -> Result<(&'static str, C
 }
 
 async fn key(backend: &Backend) -> Result<hmac::Key> {
-    if let Some(key) = node_iam::signing_key(backend, KEY_PURPOSE) {
+    if let Some(key) = node_identity::signing_key(backend, KEY_PURPOSE) {
         return Ok(key);
     }
     // Another node may just have created the secret.
     backend.catalog.catch_up(backend.limits.timeout).await.map_err(|_| service_unavailable())?;
-    node_iam::signing_key(backend, KEY_PURPOSE).ok_or_else(invalid_token)
+    node_identity::signing_key(backend, KEY_PURPOSE).ok_or_else(invalid_token)
 }
 
 /// A request with a valid token.

@@ -172,8 +172,8 @@ fn first_key(fragments: &[Fragment]) -> Option<usize> {
 }
 
 async fn url(context: &Context<'_>, path: &str, session: &Session) -> Result<String> {
-    node_iam::prepare_sessions(context).await?;
+    node_identity::prepare_sessions(context).await?;
     let key =
-        node_iam::signing_key(context.backend, KEY_PURPOSE).ok_or_else(service_unavailable)?;
+        node_identity::signing_key(context.backend, KEY_PURPOSE).ok_or_else(service_unavailable)?;
     Ok(format!("{}/{path}?SessionToken={}", streams::endpoint(context)?, session.sign(&key)))
 }

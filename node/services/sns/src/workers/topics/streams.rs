@@ -88,8 +88,13 @@ impl Delivery {
         shares: &BTreeMap<usize, Vec<Numbered>>,
     ) -> Result<(), TransferError> {
         let catalog = &self.internal.catalog;
-        let session =
-            node_iam::service_session(&self.access, catalog, PRINCIPAL, &topic.arn, &stream.role);
+        let session = node_identity::service_session(
+            &self.access,
+            catalog,
+            PRINCIPAL,
+            &topic.arn,
+            &stream.role,
+        );
         let session = session.ok_or(TransferError::Denied)?;
         let arn = Arn::parse(&to.address).ok_or(TransferError::Missing)?;
         let transfers = shares.iter().map(|(place, messages)| {

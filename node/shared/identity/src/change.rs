@@ -29,17 +29,17 @@ use crate::entity::{Entity, ID, Kind};
 const CONFLICT_PAUSE: Backoff = Backoff::new(Duration::from_millis(4), Duration::from_millis(200));
 
 /// A function that computes a change. It may run several times.
-pub(crate) type Edit<'a> = &'a (dyn Fn(&Change<'_>) -> Result + Sync);
+pub type Edit<'a> = &'a (dyn Fn(&Change<'_>) -> Result + Sync);
 
 /// A [`Directory`] that also takes writes. Its reads do not see them.
-pub(crate) struct Change<'a> {
+pub struct Change<'a> {
     directory: Directory<'a>,
-    pub(crate) request: &'a Request<'a>,
-    pub(crate) now_ms: u64,
+    pub request: &'a Request<'a>,
+    pub now_ms: u64,
 }
 
 /// Commits an edit, and returns what it has [reported](Change::report).
-pub(crate) fn commit<'a>(
+pub fn commit<'a>(
     request: &'a Request<'a>,
     edit: Edit<'a>,
 ) -> BoxFuture<'a, Result<Entity<'static>>> {
@@ -76,7 +76,7 @@ pub(crate) fn commit<'a>(
 
 /// Runs an edit without committing it. A retry of a committed call gets a transaction with the
 /// first result and no writes, because the edit would trip over its own effect.
-pub(crate) fn plan(request: &Request<'_>, edit: Edit<'_>) -> Result<Transaction> {
+pub fn plan(request: &Request<'_>, edit: Edit<'_>) -> Result<Transaction> {
     // IAM's times have whole seconds.
     let now_ms = request.backend.catalog.time().0 / 1_000 * 1_000;
     request.backend.catalog.read(|catalog| {
@@ -104,7 +104,7 @@ fn invocation(request: &Request<'_>) -> Bytes {
 
 impl<'a> Change<'a> {
     /// A new entity, if its name is free and its quota has room. It is not stored yet.
-    pub(crate) fn create(&self, kind: Kind, path: Option<&str>, name: &str) -> Result<Entity<'a>> {
+    pub fn create(&self, kind: Kind, path: Option<&str>, name: &str) -> Result<Entity<'a>> {
         self.check_free(kind, name)?;
         self.check_room(kind)?;
         let mut entity = Entity::created_at(self.now_ms);
@@ -113,7 +113,7 @@ impl<'a> Change<'a> {
         Ok(entity)
     }
 
-    pub(crate) fn check_free(&self, kind: Kind, name: &str) -> Result {
+    pub fn check_free(&self, kind: Kind, name: &str) -> Result {
         if self.find(kind, name).is_none() {
             return Ok(());
         }
@@ -128,7 +128,7 @@ impl<'a> Change<'a> {
     }
 
     /// Like [`Directory::get`], but rejects AWS managed policies.
-    pub(crate) fn get_own(&self, kind: Kind, reference: &str) -> Result<Entity<'a>> {
+    pub fn get_own(&self, kind: Kind, reference: &str) -> Result<Entity<'a>> {
         if AWS_POLICIES.iter().any(|policy| policy.arn() == reference) {
             let message = "Cannot modify policies outside your own account.";
             return Err(ApiError::new(&error::ACCESS_DENIED, message));
@@ -137,7 +137,7 @@ impl<'a> Change<'a> {
     }
 
     /// Changes one entity.
-    pub(crate) fn update(
+    pub fn update(
         &self,
         kind: Kind,
         reference: &str,
@@ -149,30 +149,40 @@ impl<'a> Change<'a> {
         Ok(())
     }
 
-    pub(crate) fn put(&self, entity: Entity<'_>) {
+    pub fn put(&self, entity: Entity<'_>) {
         self.transaction.borrow_mut().puts.push(entity.0.into_owned());
     }
 
-    pub(crate) fn delete(&self, entity: &Entity<'_>) {
+    /// Stores a user or an account. An account's first record counts towards the quota.
+    pub fn put_owner(&self, mut owner: Entity<'_>) -> Result {
+        if owner.is(Kind::Account) && self.find(Kind::Account, owner.name()).is_none() {
+            self.check_room(Kind::Account)?;
+            owner.0.to_mut().created_ms = self.now_ms;
+        }
+        self.put(owner);
+        Ok(())
+    }
+
+    pub fn delete(&self, entity: &Entity<'_>) {
         self.transaction.borrow_mut().deletes.extend(entity.0.key.clone());
     }
 
     /// Makes an entity the result of the call and of its retries.
-    pub(crate) fn report(&self, entity: &Entity<'_>) {
+    pub fn report(&self, entity: &Entity<'_>) {
         self.transaction.borrow_mut().result = Some(entity.0.clone().into_owned());
     }
 
-    pub(crate) fn put_and_report(&self, entity: Entity<'_>) {
+    pub fn put_and_report(&self, entity: Entity<'_>) {
         self.report(&entity);
         self.put(entity);
     }
 
     /// Random bits for ids. They are not secret.
-    pub(crate) fn random(&self) -> u64 {
+    pub fn random(&self) -> u64 {
         self.request.backend.env.random.next_u64()
     }
 
-    pub(crate) fn new_id(&self, kind: Kind) -> String {
+    pub fn new_id(&self, kind: Kind) -> String {
         let random = u128::from(self.random()) << 64 | u128::from(self.random());
         ids::unique_id(kind.id_prefix(), random)
     }

@@ -12,55 +12,55 @@ use node_core::access::Target;
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 
 /// The account whose root user administers the cluster.
-pub(crate) const CLUSTER_ACCOUNT: &str = "000000000000";
+pub const CLUSTER_ACCOUNT: &str = "000000000000";
 
 /// An attribute with one value.
 #[derive(Clone, Copy)]
-pub(crate) struct Field(pub(crate) &'static str);
+pub struct Field(pub &'static str);
 
 /// The name as it was given. Most keys have it in lower case.
 const NAME: Field = Field("Name");
 const PATH: Field = Field("Path");
 const ARN: Field = Field("Arn");
-pub(crate) const ID: Field = Field("Id");
-pub(crate) const DESCRIPTION: Field = Field("Description");
+pub const ID: Field = Field("Id");
+pub const DESCRIPTION: Field = Field("Description");
 /// The ARN of a user's or role's permissions boundary.
-pub(crate) const BOUNDARY: Field = Field("Boundary");
+pub const BOUNDARY: Field = Field("Boundary");
 /// A role's trust policy. Other services keep their resource policies under the same name.
-pub(crate) const POLICY: Field = Field("Policy");
-pub(crate) const SESSION_SECONDS: Field = Field("MaxSessionDuration");
-pub(crate) const DEFAULT_VERSION: Field = Field("DefaultVersion");
+pub const POLICY: Field = Field("Policy");
+pub const SESSION_SECONDS: Field = Field("MaxSessionDuration");
+pub const DEFAULT_VERSION: Field = Field("DefaultVersion");
 /// The number of a managed policy's last version, even if that was deleted.
-pub(crate) const LAST_VERSION: Field = Field("LastVersion");
+pub const LAST_VERSION: Field = Field("LastVersion");
 /// The name of an instance profile's role.
-pub(crate) const ROLE: Field = Field("Role");
+pub const ROLE: Field = Field("Role");
 /// A provider's thumbprints in their given order, separated by spaces.
-pub(crate) const THUMBPRINTS: Field = Field("Thumbprints");
-pub(crate) const ALIAS: Field = Field("Alias");
+pub const THUMBPRINTS: Field = Field("Thumbprints");
+pub const ALIAS: Field = Field("Alias");
 /// The account of an access key.
-pub(crate) const ACCOUNT: Field = Field("Account");
+pub const ACCOUNT: Field = Field("Account");
 /// The name of an access key's user. A root user's key has none.
-pub(crate) const USER: Field = Field("User");
-pub(crate) const STATUS: Field = Field("Status");
-pub(crate) const SECRET: Field = Field("Secret");
+pub const USER: Field = Field("User");
+pub const STATUS: Field = Field("Status");
+pub const SECRET: Field = Field("Secret");
 
 /// A map inside a record: the attributes whose names have this prefix.
 #[derive(Clone, Copy)]
-pub(crate) struct Map(&'static str);
+pub struct Map(&'static str);
 
 /// Inline policies by name.
-pub(crate) const INLINE: Map = Map("Inline/");
+pub const INLINE: Map = Map("Inline/");
 /// A managed policy's documents by version id.
-pub(crate) const VERSIONS: Map = Map("Version/");
+pub const VERSIONS: Map = Map("Version/");
 /// Their creation times in milliseconds.
-pub(crate) const VERSION_TIMES: Map = Map("VersionTime/");
+pub const VERSION_TIMES: Map = Map("VersionTime/");
 /// The ARNs of attached policies. This map and the next ones have empty values.
-pub(crate) const ATTACHED: Map = Map("Attached/");
+pub const ATTACHED: Map = Map("Attached/");
 /// The ids of a user's groups, so that renaming a group changes no user.
-pub(crate) const GROUPS: Map = Map("Group/");
+pub const GROUPS: Map = Map("Group/");
 /// The access key ids of a user, or of an account's root user.
-pub(crate) const KEYS: Map = Map("Key/");
-pub(crate) const CLIENT_IDS: Map = Map("ClientId/");
+pub const KEYS: Map = Map("Key/");
+pub const CLIENT_IDS: Map = Map("ClientId/");
 
 /// The kinds of entities.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -101,7 +101,7 @@ impl Kind {
         }
     }
 
-    pub(crate) fn noun(self) -> &'static str {
+    pub fn noun(self) -> &'static str {
         self.row().1
     }
 
@@ -110,7 +110,7 @@ impl Kind {
     }
 
     /// The kind that the last part of an ARN names.
-    pub(crate) fn of_resource(resource: &str) -> Option<Kind> {
+    pub fn of_resource(resource: &str) -> Option<Kind> {
         use Kind::{Group, Policy, Profile, Provider, Role, User};
         let (noun, _) = resource.split_once('/')?;
         let kinds = [User, Group, Role, Policy, Profile, Provider];
@@ -132,7 +132,7 @@ impl Kind {
     }
 
     /// An entity's key in the catalog. IAM has no regions.
-    pub(crate) fn key(self, account: &str, name: &str) -> ResourceKey {
+    pub fn key(self, account: &str, name: &str) -> ResourceKey {
         let (account, name) = match self {
             Kind::Account | Kind::AccessKey | Kind::TokenKey => ("", name.to_owned()),
             Kind::Provider => (account, name.to_owned()),
@@ -147,7 +147,7 @@ impl Kind {
     }
 
     /// The partition is fixed. Otherwise a caller could evade a Deny by signing for another region.
-    pub(crate) fn arn(self, account: &str, path: Option<&str>, name: &str) -> String {
+    pub fn arn(self, account: &str, path: Option<&str>, name: &str) -> String {
         format!("arn:aws:iam::{account}:{}{}{name}", self.noun(), path.unwrap_or("/"))
     }
 }
@@ -155,7 +155,7 @@ impl Kind {
 /// A record of IAM. It borrows from the catalog until it is changed. It has no `Debug`, because
 /// some records hold secrets.
 #[derive(Clone)]
-pub struct Entity<'a>(pub(crate) Cow<'a, ResourceRecord>);
+pub struct Entity<'a>(pub Cow<'a, ResourceRecord>);
 
 impl Entity<'_> {
     /// A copy that outlives the read of the catalog.
@@ -194,7 +194,7 @@ impl Entity<'_> {
     }
 
     /// A provider's certificate thumbprints, in hexadecimal.
-    pub(crate) fn thumbprints(&self) -> impl Iterator<Item = &str> {
+    pub fn thumbprints(&self) -> impl Iterator<Item = &str> {
         self.text(THUMBPRINTS).split_whitespace()
     }
 
@@ -212,40 +212,40 @@ impl Entity<'_> {
     }
 
     /// Sets the path and the name, and with them the key and the ARN.
-    pub(crate) fn place(&mut self, kind: Kind, account: &str, path: Option<&str>, name: &str) {
+    pub fn place(&mut self, kind: Kind, account: &str, path: Option<&str>, name: &str) {
         self.0.to_mut().key = Some(kind.key(account, name));
         self.set(NAME, name);
         self.set(PATH, path.unwrap_or("/"));
         self.set(ARN, &kind.arn(account, path, name));
     }
 
-    pub(crate) fn is(&self, kind: Kind) -> bool {
+    pub fn is(&self, kind: Kind) -> bool {
         self.0.key.as_ref().is_some_and(|key| key.resource_type() == kind.row().0)
     }
 
-    pub(crate) fn path(&self) -> &str {
+    pub fn path(&self) -> &str {
         self.text(PATH)
     }
 
-    pub(crate) fn is_under(&self, path_prefix: &Option<String>) -> bool {
+    pub fn is_under(&self, path_prefix: &Option<String>) -> bool {
         path_prefix.as_ref().is_none_or(|prefix| self.path().starts_with(prefix))
     }
 
-    pub(crate) fn created(&self) -> Timestamp {
+    pub fn created(&self) -> Timestamp {
         Timestamp::from_millis(self.0.created_ms).unwrap_or_default()
     }
 
-    pub(crate) fn get(&self, field: Field) -> Option<&str> {
+    pub fn get(&self, field: Field) -> Option<&str> {
         self.0.attributes.get(field.0).map(String::as_str)
     }
 
     /// A field's value, or the empty string.
-    pub(crate) fn text(&self, field: Field) -> &str {
+    pub fn text(&self, field: Field) -> &str {
         self.get(field).unwrap_or_default()
     }
 
     /// Sets a field. The empty string removes it.
-    pub(crate) fn set(&mut self, field: Field, value: &str) {
+    pub fn set(&mut self, field: Field, value: &str) {
         let attributes = &mut self.0.to_mut().attributes;
         match value.is_empty() {
             true => attributes.remove(field.0),
@@ -253,31 +253,31 @@ impl Entity<'_> {
         };
     }
 
-    pub(crate) fn entries(&self, map: Map) -> impl Iterator<Item = (&str, &str)> {
+    pub fn entries(&self, map: Map) -> impl Iterator<Item = (&str, &str)> {
         let from = (Bound::Included(map.0), Bound::Unbounded);
         let attributes = self.0.attributes.range::<str, _>(from);
         attributes.map_while(move |(name, value)| Some((name.strip_prefix(map.0)?, value.as_str())))
     }
 
-    pub(crate) fn keys(&self, map: Map) -> impl Iterator<Item = &str> {
+    pub fn keys(&self, map: Map) -> impl Iterator<Item = &str> {
         self.entries(map).map(|(key, _)| key)
     }
 
-    pub(crate) fn entry(&self, map: Map, key: &str) -> Option<&str> {
+    pub fn entry(&self, map: Map, key: &str) -> Option<&str> {
         self.0.attributes.get(&[map.0, key].concat()).map(String::as_str)
     }
 
-    pub(crate) fn insert(&mut self, map: Map, key: &str, value: &str) {
+    pub fn insert(&mut self, map: Map, key: &str, value: &str) {
         self.0.to_mut().attributes.insert([map.0, key].concat(), value.to_owned());
     }
 
     /// Adds a key without a value, within a quota.
-    pub(crate) fn add(&mut self, map: Map, key: &str, quota: Quota) -> crate::Result {
+    pub fn add(&mut self, map: Map, key: &str, quota: Quota) -> crate::Result {
         self.insert(map, key, "");
         quota.check(self.keys(map).count())
     }
 
-    pub(crate) fn remove(&mut self, map: Map, key: &str) -> Option<String> {
+    pub fn remove(&mut self, map: Map, key: &str) -> Option<String> {
         self.0.to_mut().attributes.remove(&[map.0, key].concat())
     }
 }

@@ -13,14 +13,14 @@ use node_core::service::Request;
 use raft::command::catalog::{RangeRead, RecordRead, Transaction};
 use raft::machine::catalog::Catalog;
 
+use crate::Result;
 use crate::entity::{DEFAULT_VERSION, Entity, GROUPS, ID, Kind, VERSIONS};
-use crate::{Context, Result};
 
 /// The creation time of all AWS managed policies: 6 February 2015, when AWS introduced them.
 const AWS_POLICIES_CREATED_MS: u64 = 1_423_180_800_000;
 
 /// The AWS managed policies, in the layout of customer managed ones.
-pub(crate) static AWS_POLICIES: LazyLock<Vec<Entity<'static>>> = LazyLock::new(|| {
+pub static AWS_POLICIES: LazyLock<Vec<Entity<'static>>> = LazyLock::new(|| {
     let policies = managed::policies().zip(0..).map(|((name, document), number)| {
         let mut policy = Entity::created_at(AWS_POLICIES_CREATED_MS);
         policy.place(Kind::Policy, "aws", None, name);
@@ -35,14 +35,14 @@ pub(crate) static AWS_POLICIES: LazyLock<Vec<Entity<'static>>> = LazyLock::new(|
 /// The entities of one account, during one read of the catalog.
 pub struct Directory<'a> {
     catalog: &'a Catalog,
-    pub(crate) account: &'a str,
+    pub account: &'a str,
     /// Every read is noted here, so a change cannot forget to check one.
-    pub(crate) transaction: RefCell<Transaction>,
+    pub transaction: RefCell<Transaction>,
 }
 
 /// Returns when the local catalog has all changes from before the call. In enforce mode the access
 /// check has already waited for that.
-pub(crate) fn catch_up<'a>(request: &'a Request<'a>) -> BoxFuture<'a, Result> {
+pub fn catch_up<'a>(request: &'a Request<'a>) -> BoxFuture<'a, Result> {
     match request.backend.access.mode() {
         Mode::Enforce => Box::pin(async { Ok(()) }),
         Mode::Off | Mode::Audit => Box::pin(request.catch_up()),
@@ -50,9 +50,9 @@ pub(crate) fn catch_up<'a>(request: &'a Request<'a>) -> BoxFuture<'a, Result> {
 }
 
 /// Reads the entities of the caller's account.
-pub(crate) fn read<T>(context: &Context<'_>, look: impl Fn(&Directory<'_>) -> T) -> T {
-    let account = context.call.caller.account.as_str();
-    context.backend.catalog.read(|catalog| look(&Directory::new(catalog, account)))
+pub fn read<T>(request: &Request<'_>, look: impl Fn(&Directory<'_>) -> T) -> T {
+    let account = request.call.caller.account.as_str();
+    request.backend.catalog.read(|catalog| look(&Directory::new(catalog, account)))
 }
 
 impl<'a> Directory<'a> {
@@ -85,7 +85,7 @@ impl<'a> Directory<'a> {
     }
 
     /// The entity that a request names: a policy or a provider by its ARN, others by name.
-    pub(crate) fn get(&self, kind: Kind, reference: &str) -> Result<Entity<'a>> {
+    pub fn get(&self, kind: Kind, reference: &str) -> Result<Entity<'a>> {
         let missing = match kind {
             Kind::Policy => format!("Policy {reference} does not exist or is not attachable."),
             Kind::Provider => format!("OpenIDConnect Provider not found for arn {reference}"),
@@ -99,8 +99,17 @@ impl<'a> Directory<'a> {
         self.by_arn(kind, reference).ok_or_else(|| no_such_entity(missing))
     }
 
+    /// An account's record, or an empty one that is not stored yet.
+    pub fn account_record(&self, id: &str) -> Entity<'a> {
+        self.find(Kind::Account, id).unwrap_or_else(|| {
+            let mut account = Entity::created_at(0);
+            account.place(Kind::Account, id, None, id);
+            account
+        })
+    }
+
     /// All entities of a kind. A change that uses this conflicts with any write to one of them.
-    pub(crate) fn all(&self, kind: Kind) -> std::vec::IntoIter<Entity<'a>> {
+    pub fn all(&self, kind: Kind) -> std::vec::IntoIter<Entity<'a>> {
         let first = kind.key(self.account, "");
         let records = self.catalog.all_from(first.clone()).take_while(|record| {
             record.key.as_ref().is_some_and(|key| key.account == first.account)
@@ -129,7 +138,7 @@ impl<'a> Directory<'a> {
         Ok(())
     }
 
-    pub(crate) fn groups_of(&self, user: &Entity<'_>) -> Vec<Entity<'a>> {
+    pub fn groups_of(&self, user: &Entity<'_>) -> Vec<Entity<'a>> {
         let ids = Vec::from_iter(user.keys(GROUPS));
         self.all(Kind::Group).filter(|group| ids.contains(&group.id())).collect()
     }

@@ -117,7 +117,7 @@ fn create_token_key(change: &Change<'_>) -> Result {
 }
 
 /// A secret access key of 40 characters.
-pub(crate) fn new_secret() -> Result<String> {
+pub fn new_secret() -> Result<String> {
     Ok(STANDARD.encode(secure_random::<30>()?))
 }
 
@@ -128,7 +128,7 @@ fn secure_random<const BYTES: usize>() -> Result<[u8; BYTES]> {
     Ok(bytes)
 }
 
-pub(crate) fn of_access_key(catalog: &Catalog, access_key_id: &str) -> Option<Credentials> {
+pub fn of_access_key(catalog: &Catalog, access_key_id: &str) -> Option<Credentials> {
     let key = Directory::new(catalog, "").find(Kind::AccessKey, access_key_id);
     let key = key.filter(|key| key.text(STATUS) == StatusType::Active.name())?;
     let directory = Directory::new(catalog, key.get(ACCOUNT)?);
@@ -144,7 +144,7 @@ pub(crate) fn of_access_key(catalog: &Catalog, access_key_id: &str) -> Option<Cr
     })
 }
 
-pub(crate) fn of_session(
+pub fn of_session(
     access: &Access,
     catalog: &Catalog,
     access_key_id: &str,
@@ -253,7 +253,7 @@ impl Directory<'_> {
         self.managed_policy(arn).unwrap_or_else(|| compile(arn, DENY_ALL))
     }
 
-    pub(crate) fn root(&self) -> Identity {
+    pub fn root(&self) -> Identity {
         Identity::new(Principal::Root {
             account: self.account.to_owned(),
             arn: format!("arn:aws:iam::{}:root", self.account),
