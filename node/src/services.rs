@@ -57,7 +57,7 @@ static SERVICES: &[Entry] = &[
 pub static ALL: LazyLock<Vec<&Declaration>> = LazyLock::new(|| {
     let of_services = SERVICES.iter().flat_map(|(metrics, _)| *metrics);
     let all = node_core::metrics::METRICS.iter().chain(of_services);
-    all.chain(node_cluster::metrics::METRICS).copied().collect()
+    all.chain(node_object_store::METRICS).chain(node_cluster::metrics::METRICS).copied().collect()
 });
 
 /// The configuration of the services that have one.

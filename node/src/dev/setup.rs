@@ -12,7 +12,7 @@ use node_core::config::{
     CHECKPOINT_BYTES, Config, HttpOptions, Limits, PARK_AFTER, Partitions, PeerSecurity,
     REPLACE_AFTER,
 };
-use node_s3::{Directory, StoreConfig};
+use node_object_store::{Directory, StoreConfig};
 use raft::env::Env;
 use raft::env::encryption::MasterKeys;
 use raft::env::tls::ServerTls;

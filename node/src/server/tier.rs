@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use clap::Args;
 use node_core::config::errors::ConfigErrors;
-use node_s3::{PrefixConfig, TierConfig};
+use node_object_store::{PrefixConfig, TierConfig};
 
 const DAY: u64 = 24 * 60 * 60;
 const DEFAULTS: TierFlags = TierFlags {

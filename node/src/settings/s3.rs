@@ -4,7 +4,8 @@ use std::path::PathBuf;
 
 use clap::Args;
 use node_core::config::errors::ConfigErrors;
-use node_s3::{RemoteConfig, S3Config, StoreConfig};
+use node_object_store::{RemoteConfig, StoreConfig};
+use node_s3::S3Config;
 
 #[derive(Args, Clone, Debug)]
 #[group(id = "s3")]

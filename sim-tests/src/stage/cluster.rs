@@ -10,7 +10,8 @@ use node_core::admission::Marks;
 use node_core::config::{
     Config, HttpOptions, Limits, Partitions, PeerSecurity, REPLACE_AFTER, Saturation,
 };
-use node_s3::{PrefixConfig, S3Config, Store, StoreConfig, TierConfig};
+use node_object_store::{PrefixConfig, Store, StoreConfig, TierConfig};
+use node_s3::S3Config;
 use node_sns::config::{Signatures, SnsConfig};
 use raft::group::Timing;
 use raft::groups::ScrubOptions;

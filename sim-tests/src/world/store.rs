@@ -10,7 +10,7 @@ use api_s3::{Operation, errors, xml};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use http::Response;
-use node_s3::{Store, StoreRequest};
+use node_object_store::{Store, StoreRequest};
 use parking_lot::Mutex;
 use serde_json::json;
 

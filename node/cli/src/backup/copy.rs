@@ -163,7 +163,7 @@ impl Copier {
                 let key = Tier::key(&self.nodes.about.cluster, group, &name);
                 let bytes = self.tier.storage()?.get(&key).await?;
                 let bytes = bytes.with_context(|| format!("--tier-url has no object {key}"))?;
-                let is_whole = node_s3::is_whole_object(&self.env, &object, &bytes);
+                let is_whole = node_object_store::is_whole_object(&self.env, &object, &bytes);
                 ensure!(is_whole, "the tiered object {key} is damaged");
                 self.pass(bytes.len()).await?;
                 let digest = self.repository.put(bytes.into()).await?;

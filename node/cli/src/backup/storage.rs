@@ -11,7 +11,7 @@ use std::time::Duration;
 use anyhow::{Context, anyhow};
 use bytes::Bytes;
 use node_cluster::cluster::identity::{read, replace};
-use node_s3::{PrefixClient, PrefixConfig};
+use node_object_store::{PrefixClient, PrefixConfig};
 use raft::env::Env;
 
 /// No tiered object is larger.

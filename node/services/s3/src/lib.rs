@@ -6,10 +6,10 @@ use http::request::Parts;
 use node_core::metrics::Page;
 use node_core::service::{Backend, Dispatch, Request, Responding, Service, StreamingService};
 use node_core::workers::Workers;
+use node_object_store::{StoreConfig, TierConfig, Tiering};
 use raft::command::catalog::{QuotaExceeded, ResourceKey};
 
 mod bucket;
-mod config;
 mod events;
 mod gateway;
 mod metrics;
@@ -17,26 +17,30 @@ mod objects;
 mod ops;
 mod outline;
 mod permissions;
-mod prefix;
 mod slots;
-mod store;
-mod tier;
 mod transfer;
 
-pub use config::{PrefixConfig, S3Config, StoreConfig, TierConfig};
 use gateway::Gateway;
 pub use metrics::METRICS;
 use metrics::TRANSFER_SLOTS;
 pub use objects::Objects;
 pub use outline::buckets_of;
-pub use prefix::PrefixClient;
-pub use store::{Directory, ObjectInfo, RemoteConfig, Store, StoreRequest, ask};
-pub use tier::is_whole_object;
+
+/// A node's settings for S3. All nodes of a cluster must use the same store.
+#[derive(Clone, Debug, Default)]
+pub struct S3Config {
+    /// Where the objects are.
+    pub store: StoreConfig,
+    /// The domains below which a host name is a bucket, besides `localhost`. In lower case.
+    pub domains: Vec<String>,
+    /// Tiered storage, which has its own store.
+    pub tier: Option<TierConfig>,
+}
 
 /// The service.
 pub struct S3 {
     gateway: Gateway,
-    tiering: tier::Tiering,
+    tiering: Tiering,
 }
 
 impl S3 {
@@ -47,7 +51,7 @@ impl S3 {
             domains: config.domains.clone(),
             slots: slots::Slots::new(),
         };
-        let tiering = tier::Tiering::start(backend, config.tier.as_ref());
+        let tiering = Tiering::start(backend, config.tier.as_ref());
         S3 { gateway, tiering }
     }
 }

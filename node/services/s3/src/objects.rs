@@ -15,13 +15,13 @@ use http::{HeaderMap, Response};
 use node_core::access::{Access, Requester};
 use node_core::routing::catalog::CatalogView;
 use node_core::service::{Backend, random_id};
+use node_object_store::{self as store, ObjectInfo, Store, StoreRequest};
 use raft::env::Env;
 
+use crate::S3Config;
 use crate::bucket::Bucket;
-use crate::config::S3Config;
 use crate::events::{Cause, Events, Written};
 use crate::permissions::check_internal;
-use crate::store::{self, ObjectInfo, Store, StoreRequest};
 
 /// An upload of unknown length is sent in parts of this size.
 const PART_BYTES: usize = 8 << 20;

@@ -9,7 +9,7 @@ use api_s3::Operation;
 use api_s3::xml::Listing;
 use futures::future::{BoxFuture, try_join_all};
 use http::header::{CONTENT_TYPE, HeaderValue};
-use node_s3::{RemoteConfig, Store, StoreConfig, StoreRequest};
+use node_object_store::{RemoteConfig, Store, StoreConfig, StoreRequest};
 use raft::env::Env;
 
 use super::Storage;
@@ -113,7 +113,7 @@ impl Storage for Bucket {
             for _ in 0..PAGES_MAX {
                 let request = StoreRequest::new(Operation::ListObjects, &self.name, "");
                 let request = request.with("prefix", &prefix).with("marker", marker);
-                let listing = node_s3::ask::<Listing>(&*self.store, request).await;
+                let listing = node_object_store::ask::<Listing>(&*self.store, request).await;
                 let page = listing.with_context(failed)?.page().with_context(failed)?;
                 let names = page.objects.iter().filter_map(|it| it.key.strip_prefix(&prefix));
                 files.extend(names.map(str::to_owned));

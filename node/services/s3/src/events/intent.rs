@@ -13,6 +13,7 @@ use futures::future::try_join_all;
 use http::header::CONTENT_LENGTH;
 use node_core::access::Requester;
 use node_core::service::fresh_invocation;
+use node_object_store::StoreRequest;
 use raft::command::events::{Begin, Commit, Event, EventsOp, EventsReply, Numbers};
 use raft::machine::events::LEASE;
 use raft::types::GroupId;
@@ -20,7 +21,6 @@ use tokio::task::JoinSet;
 
 use super::{Events, api_error, completed, event, place_of, record_of, resource_of, rules_of};
 use crate::bucket::Bucket;
-use crate::store::StoreRequest;
 
 const RENEW_INTERVAL: Duration = Duration::from_millis(LEASE.0 / 3);
 /// The concurrent questions to the store for one write.

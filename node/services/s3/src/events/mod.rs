@@ -18,6 +18,7 @@ use node_core::routing::router::RouteError;
 use node_core::service::Backend;
 use node_core::service::destinations::Destinations;
 use node_core::workers::Workers;
+use node_object_store::{self as store, ObjectInfo, Store};
 use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::command::events::{Event, EventsOp, Numbers};
 use raft::env::Env;
@@ -28,7 +29,6 @@ use raft::types::{GroupId, Millis};
 
 use crate::bucket::Bucket;
 use crate::metrics::EventTotals;
-use crate::store::{self, ObjectInfo, Store};
 
 pub(crate) mod configure;
 mod courier;

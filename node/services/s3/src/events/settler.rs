@@ -12,6 +12,7 @@ use futures::future::join_all;
 use http::header::LAST_MODIFIED;
 use node_core::routing::router::RouteError;
 use node_core::workers::frame::{Need, Turn, Worker};
+use node_object_store::ObjectInfo;
 use raft::command::events::{Commit, Event, EventsOp, Numbers};
 use raft::group::Group;
 use raft::groups::Groups;
@@ -20,7 +21,6 @@ use raft::planted::{Bug, planted};
 use raft::types::{GroupId, Millis};
 
 use super::{Events, completed, place_of, read, record_of};
-use crate::store::ObjectInfo;
 
 /// The intents of a group that are settled at once.
 const AT_ONCE: usize = 32;

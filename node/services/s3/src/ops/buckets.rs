@@ -14,6 +14,7 @@ use api_wire::tags::{self, Tags};
 use api_wire::types::{AccountId, Region};
 use http::{Response, StatusCode};
 use node_core::service::client::unexpected_reply;
+use node_object_store::{self as store, StoreRequest, found};
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, RejectionReason, TagResource, UntagResource,
 };
@@ -22,7 +23,6 @@ use serde_json::json;
 
 use super::{Context, Reply, empty, listing};
 use crate::bucket::{self, Bucket};
-use crate::store::{self, StoreRequest, found};
 
 pub(super) async fn create_bucket(cx: &Context<'_>, region: Option<Region>, tags: Tags) -> Reply {
     let name = &cx.bucket.name;

@@ -6,10 +6,10 @@
 use api_s3::xml::{self, Listing, Page};
 use api_s3::{Operation, errors, names};
 use api_wire::error::ApiError;
+use node_object_store::{self as store, StoreRequest};
 use serde_json::json;
 
 use super::{Context, Reply};
-use crate::store::{self, StoreRequest};
 
 /// S3's limit and default.
 const PAGE_LENGTH_MAX: usize = 1000;

@@ -13,11 +13,11 @@ use api_wire::types::Region;
 use bytes::Bytes;
 use http::{Response, StatusCode};
 use node_core::service::Request;
+use node_object_store::StoreRequest;
 
 use crate::bucket::Bucket;
 use crate::events::{Cause, configure};
 use crate::objects::Objects;
-use crate::store::StoreRequest;
 use crate::transfer::{Checksums, Pieces};
 
 mod buckets;

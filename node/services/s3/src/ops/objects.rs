@@ -12,10 +12,10 @@ use api_wire::protocol::{Body, ByteStream};
 use futures::{StreamExt, TryStreamExt, stream};
 use http::StatusCode;
 use http::header::CONTENT_LENGTH;
+use node_object_store::{self as store, StoreRequest};
 use serde_json::{Value, json};
 
 use super::{Context, Reply, Verdicts, empty};
-use crate::store::{self, StoreRequest};
 use crate::transfer::{Checksums, Pieces};
 
 /// A body up to this size is verified before the store is called. An empty one must be, because

@@ -1,4 +1,4 @@
-//! The seam between the gateway and the place that holds the objects.
+//! The seam between a node and the place that holds the objects.
 
 use std::collections::BTreeMap;
 use std::fmt::Debug;
@@ -27,7 +27,7 @@ pub trait Store: Debug + Send + Sync {
     fn call(&self, request: StoreRequest) -> BoxFuture<'_, Result<Response<Body>, ApiError>>;
 }
 
-/// A request that the gateway has validated and authorized.
+/// A request that its sender has validated and authorized.
 #[derive(Debug)]
 pub struct StoreRequest {
     /// The operation.
@@ -81,7 +81,7 @@ pub struct ObjectInfo {
 }
 
 /// Looks up an object. Returns `None` if it or its bucket is missing.
-pub(crate) async fn stat(
+pub async fn stat(
     store: &dyn Store,
     bucket: &str,
     key: &str,
@@ -99,13 +99,13 @@ pub(crate) async fn stat(
 }
 
 /// Whether the store has a bucket.
-pub(crate) async fn has_bucket(store: &dyn Store, bucket: &str) -> Result<bool, ApiError> {
+pub async fn has_bucket(store: &dyn Store, bucket: &str) -> Result<bool, ApiError> {
     let request = StoreRequest::new(Operation::HeadBucket, bucket, "");
     Ok(found(store.call(request).await)?.is_some())
 }
 
 /// Turns the error for a missing bucket or key into `None`.
-pub(crate) fn found<T>(result: Result<T, ApiError>) -> Result<Option<T>, ApiError> {
+pub fn found<T>(result: Result<T, ApiError>) -> Result<Option<T>, ApiError> {
     match result {
         Err(error) if error.is(&errors::NO_SUCH_KEY) || error.is(&errors::NO_SUCH_BUCKET) => {
             Ok(None)
@@ -115,7 +115,7 @@ pub(crate) fn found<T>(result: Result<T, ApiError>) -> Result<Option<T>, ApiErro
 }
 
 /// The entity tag in a response's document or headers, without quotes.
-pub(crate) fn etag(response: &Response<Body>) -> Option<String> {
+pub fn etag(response: &Response<Body>) -> Option<String> {
     let quoted = match response.body().whole().filter(|body| !body.is_empty()) {
         Some(body) => xml::parse::<xml::StoreAnswer>(body).ok()?.e_tag,
         None => header(response.headers(), "etag")?.to_owned(),
@@ -139,7 +139,7 @@ pub async fn ask<T: serde::de::DeserializeOwned>(
 }
 
 /// The error for an answer that cannot be read.
-pub(crate) fn nonsense() -> ApiError {
+pub fn nonsense() -> ApiError {
     errors::store_failed("its answer is malformed")
 }
 

@@ -27,7 +27,7 @@ mod uploader;
 const PAGE_BYTES: u64 = 1 << 20;
 
 /// A node's tiered storage, which may be off.
-pub(crate) struct Tiering {
+pub struct Tiering {
     tier: Option<Arc<Tier>>,
     totals: Arc<TierTotals>,
 }
@@ -42,7 +42,7 @@ struct Tier {
 
 impl Tiering {
     /// Lets the node's replicas read from the bucket.
-    pub(crate) fn start(backend: &Backend, config: Option<&TierConfig>) -> Tiering {
+    pub fn start(backend: &Backend, config: Option<&TierConfig>) -> Tiering {
         let (totals, cluster) = (Arc::<TierTotals>::default(), backend.catalog.peers().cluster());
         let tier = config.map(|config| {
             assert!(!cluster.is_empty(), "services start after the node has joined");
@@ -59,7 +59,7 @@ impl Tiering {
         Tiering { tier, totals }
     }
 
-    pub(crate) fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
+    pub fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
         if let Some(tier) = &self.tier {
             let uploader = uploader::Uploader::new(tier.clone(), backend.clone());
             workers.add(uploader.clone());
@@ -68,7 +68,7 @@ impl Tiering {
         }
     }
 
-    pub(crate) fn collect(&self, page: &mut Page) {
+    pub fn collect(&self, page: &mut Page) {
         self.totals.collect(page);
     }
 }

@@ -1,4 +1,4 @@
-//! A node's settings for S3.
+//! The settings of object stores and of tiered storage.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -7,17 +7,6 @@ use std::time::Duration;
 use raft::env::Env;
 
 use crate::store::{NoStore, Remote, RemoteConfig, Store};
-
-/// A node's settings for S3. All nodes of a cluster must use the same store.
-#[derive(Clone, Debug, Default)]
-pub struct S3Config {
-    /// Where the objects are.
-    pub store: StoreConfig,
-    /// The domains below which a host name is a bucket, besides `localhost`. In lower case.
-    pub domains: Vec<String>,
-    /// Tiered storage, which has its own store.
-    pub tier: Option<TierConfig>,
-}
 
 /// A node's settings for tiered storage.
 #[derive(Clone, Debug)]

@@ -1,0 +1,16 @@
+//! The object store behind S3, and the cluster's own objects in it: tiered blocks and backups.
+//!
+//! This crate checks no permissions and raises no events. Services reach users' buckets through S3.
+
+mod config;
+mod metrics;
+mod prefix;
+mod store;
+mod tier;
+
+pub use config::{PrefixConfig, StoreConfig, TierConfig};
+pub use metrics::METRICS;
+pub use prefix::PrefixClient;
+pub use store::{Directory, ObjectInfo, RemoteConfig, Store, StoreRequest};
+pub use store::{ask, etag, found, has_bucket, nonsense, stat};
+pub use tier::{Tiering, is_whole_object};
