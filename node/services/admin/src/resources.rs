@@ -18,7 +18,7 @@ pub(crate) async fn topic(request: &Request<'_>, arn: &str) -> Found<node_sns::T
     find(request, arn, "topic").await
 }
 
-pub(crate) async fn stream(request: &Request<'_>, arn: &str) -> Found<node_kinesis::Stream> {
+pub(crate) async fn stream(request: &Request<'_>, arn: &str) -> Found<node_streams::Stream> {
     find(request, arn, "stream").await
 }
 

@@ -15,6 +15,7 @@ use node_core::metrics::Page;
 use node_core::routing::catalog::CatalogView;
 use node_core::service::{Backend, Service};
 use node_core::workers::Workers;
+use node_streams::{Stream, StreamReader, StreamViewExt};
 use raft::command::catalog::{Quota, QuotaExceeded, ResourceKey, StreamRecord};
 use raft::command::shard::{ShardCommand, ShardOp};
 use raft::machine::Machine;
@@ -24,19 +25,13 @@ mod meters;
 mod metrics;
 mod ops;
 mod permissions;
-mod progress;
 mod read_ahead;
 mod streams;
-mod view;
 mod workers;
 
 use config::KinesisConfig;
 pub use metrics::METRICS;
 use metrics::Streams;
-pub use permissions::target;
-pub use progress::{Progress, StreamReader};
-pub use view::Stream;
-use view::StreamViewExt;
 use workers::resharding::Resharding;
 use workers::shard_scaling::ShardScaling;
 
@@ -76,7 +71,7 @@ impl Service for Kinesis {
     }
 
     fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
-        permissions::target(&backend.catalog, arn)
+        node_streams::target(&backend.catalog, arn)
     }
 
     fn over_quota(&self, key: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {

@@ -8,8 +8,7 @@ use api_kinesis::ShardLevelMetric::{
 };
 use api_wire::validation::Enumeration;
 use node_core::meters::{Events, Meters, Metric, Namespace, Part, Tally};
-
-use crate::view::StreamView;
+use node_streams::StreamView;
 
 const KINESIS: Namespace = Namespace { name: "AWS/Kinesis", dimension: "StreamName" };
 

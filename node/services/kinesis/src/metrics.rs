@@ -8,11 +8,10 @@ use std::time::Duration;
 use api_admin::ShardTraffic;
 use api_kinesis::ShardId;
 use node_core::metrics::Page;
+use node_streams::Progress;
 use parking_lot::Mutex;
 use raft::command::catalog::{ConsumerRecord, ResourceKey};
 use tokio::time::Instant;
-
-use crate::progress::Progress;
 
 node_core::declare_metrics! {
     /// The metrics of Kinesis.

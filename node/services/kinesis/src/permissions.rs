@@ -1,18 +1,13 @@
 //! The action and the resource of each operation. Each action is named like its operation.
 
-use std::sync::Arc;
-
 use api_kinesis::tags::Tags;
 use api_kinesis::*;
-use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::protocol::Input;
-use node_core::access::{Keys, Target, request_tags, tag_keys};
-use node_core::routing::catalog::CatalogView;
+use node_core::access::{Keys, request_tags, tag_keys};
 use node_core::service::Request;
 
 use crate::Kinesis;
-use crate::view::{Stream, StreamViewExt};
 
 node_core::permissions! { Kinesis, |context, input|
     CreateStream => create(context, input, Some(&input.tags), "kinesis:AddTagsToStream");
@@ -56,19 +51,4 @@ fn create(
         true => Ok(()),
         false => request.authorize_input(tag_action, input, &keys),
     }
-}
-
-/// A stream or a consumer. A request that gives a consumer's name has `*` for its creation time.
-pub fn target(catalog: &CatalogView, arn: Arn<'_>) -> Option<Arc<Target>> {
-    let name = arn.resource.strip_prefix("stream/")?;
-    let Some((stream, consumer)) = name.split_once("/consumer/") else {
-        return Some(catalog.resource_at::<Stream>(arn, name)?.target(arn));
-    };
-    let (name, time) = consumer.split_once(':')?;
-    let view = catalog.resource_at::<Stream>(arn, stream)?;
-    let consumer = view.content().consumers.iter().find(|consumer| consumer.name == name)?;
-    let created = (consumer.created_ms / 1000).to_string();
-    let resource = &format!("stream/{stream}/consumer/{name}:{created}");
-    (time == "*" || time == created)
-        .then(|| Arc::new(Target::new(Arn { resource, ..arn }, &consumer.policy, &consumer.tags)))
 }

@@ -39,7 +39,7 @@ pub(super) async fn build(backend: &Backend, scope: Scope) -> Graph {
     for (topic, listing) in topics.iter().zip(listings) {
         map.topic(&topic.record, listing);
     }
-    for stream in map.views::<node_kinesis::Stream>(Kind::Stream).await {
+    for stream in map.views::<node_streams::Stream>(Kind::Stream).await {
         map.stream(&stream.record);
     }
     for stream in map.views::<node_video::Settings>(Kind::VideoStream).await {

@@ -10,7 +10,8 @@ use api_wire::validation::Enumeration;
 use futures::future::join_all;
 use node_core::routing::router::Question;
 use node_core::service::Backend;
-use node_kinesis::{Kinesis, Progress, StreamReader};
+use node_kinesis::Kinesis;
+use node_streams::{Progress, StreamReader};
 use raft::command::catalog::{ShardPhase, ShardRecord};
 use raft::command::shard::ReadRecords;
 use raft::machine::FromFiles;
@@ -160,7 +161,7 @@ impl Question for SurveyStream {
 
     async fn answer(self, admin: &Admin) -> Option<Survey> {
         let (backend, key) = (&admin.backend, resources::key_of(&self.arn)?);
-        let stream = backend.catalog.resource_here::<node_kinesis::Stream>(&key)?;
+        let stream = backend.catalog.resource_here::<node_streams::Stream>(&key)?;
         let content = stream.record.stream.as_ref()?;
         let mut applications = Vec::new();
         let deadline = Instant::now() + parked::DISK_WAIT;

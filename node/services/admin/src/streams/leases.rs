@@ -4,7 +4,7 @@
 //! second in which the shard was created, and that identifies the stream.
 
 use api_kinesis::{SequenceNumber, ShardId};
-use node_kinesis::{Progress, StreamReader};
+use node_streams::{Progress, StreamReader};
 use prost::Message;
 use raft::command::catalog::{ResourceKey, ShardRecord};
 use raft::command::items::{Item, TableItem};

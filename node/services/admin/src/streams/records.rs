@@ -10,7 +10,7 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use futures::future::try_join_all;
 use node_core::routing::catalog::View;
-use node_kinesis::Stream;
+use node_streams::Stream;
 use raft::command::catalog::{ShardPhase, ShardRecord};
 use raft::command::shard::{ReadRecords, Record};
 use raft::types::GroupId;

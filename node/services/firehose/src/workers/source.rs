@@ -16,7 +16,7 @@ use node_core::access::Requester;
 use node_core::routing::catalog::{CatalogView, Partition, View};
 use node_core::service::Backend;
 use node_core::workers::frame::{Need, Turn, Worker};
-use node_kinesis::{Progress, StreamReader};
+use node_streams::{Progress, StreamReader};
 use raft::command::buffer::{Entries, Import, Stage};
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType, ShardPhase, ShardRecord};
 use raft::command::shard::{self, ReadRecords, RecordEntry, ShardOp};
@@ -230,7 +230,7 @@ pub fn stream_readers(backend: &Backend, arn: &str, shards: &[ShardRecord]) -> V
 fn find<'a>(
     catalog: &CatalogView,
     arn: &'a str,
-) -> Option<(Arn<'a>, Arc<View<node_kinesis::Stream>>)> {
+) -> Option<(Arn<'a>, Arc<View<node_streams::Stream>>)> {
     let arn = Arn::parse(arn)?;
     Some((arn, catalog.resource_at(arn, arn.resource.strip_prefix("stream/")?)?))
 }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use api_kinesis::{StreamRef, StreamSettings, errors};
 use api_wire::error;
 use node_core::service::client::unexpected_reply;
+use node_streams::{StreamView, stream_key};
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, RejectionReason, ResourceRecord, SetStream, StreamRecord,
 };
@@ -13,7 +14,6 @@ use raft::types::Millis;
 
 use super::{Result, current_stream, find_stream};
 use crate::ops::Context;
-use crate::view::{StreamView, stream_key};
 
 /// Maximum number of attempts when the stream is modified concurrently.
 const TRIES: u32 = 16;

@@ -8,12 +8,12 @@ use api_kinesis::{
     ListStreamConsumers, ListStreamConsumersOutput, OnConsumer, OnStream,
     RegisterStreamConsumerInput, RegisterStreamConsumerOutput, StreamMode, StreamRef, errors,
 };
+use node_streams::{StreamView, StreamViewExt};
 use raft::command::catalog::ConsumerRecord;
 
 use super::change::{Change, change_stream};
 use super::{Result, account, current_stream};
 use crate::ops::Context;
-use crate::view::{StreamView, StreamViewExt};
 
 /// Maximum consumers per stream.
 const CONSUMERS_MAX: usize = 20;

@@ -2,12 +2,12 @@
 
 use api_kinesis::{CreateStream, Done, errors};
 use node_core::service::create::create_once_free;
+use node_streams::stream_key;
 use raft::command::catalog::CreateResource;
 
 use super::Result;
 use crate::ops::Context;
 use crate::streams::{SHARDS_MAX, first_shards};
-use crate::view::stream_key;
 
 /// The attribute that identifies the call that created a stream. Any other call finds that the
 /// stream exists.

@@ -2,12 +2,12 @@
 
 use api_kinesis::{DeleteStreamInput, Done, OnStream, errors};
 use node_core::service::client::unexpected_reply;
+use node_streams::{StreamViewExt, stream_key};
 use raft::command::catalog::{CatalogAnswer, CatalogOp, RejectionReason};
 
 use super::consumers::until_arns_are_spent;
 use super::{Result, current_stream};
 use crate::ops::Context;
-use crate::view::{StreamViewExt, stream_key};
 
 pub(super) async fn delete_stream(
     context: &Context<'_>,

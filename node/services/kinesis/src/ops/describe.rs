@@ -7,13 +7,13 @@ use api_kinesis::{
     StreamStatus, StreamSummary,
 };
 use api_wire::timestamp::Timestamp;
+use node_streams::{StreamView, StreamViewExt, range_of};
 use raft::command::catalog::{ResourceKey, ResourceType, ShardRecord};
 use raft::types::Millis;
 
 use super::{Result, current_stream};
 use crate::ops::Context;
 use crate::streams;
-use crate::view::{StreamView, StreamViewExt, range_of};
 
 pub(super) async fn describe_stream(
     context: &Context<'_>,

@@ -7,10 +7,10 @@ use api_kinesis::{ShardId, StreamRef, errors};
 use api_wire::error::ApiError;
 use node_core::routing::catalog::Partition;
 use node_core::service::client::unexpected_reply;
+use node_streams::{StreamView, StreamViewExt, stream_key};
 use prost::Message;
 use raft::command::shard::{ShardAnswer, ShardCommand, ShardOp, ShardReply};
 
-use crate::view::{StreamView, StreamViewExt, stream_key};
 use crate::{Kinesis, streams};
 
 mod account;

@@ -7,6 +7,7 @@ use bytes::Bytes;
 use futures::future::join_all;
 use node_core::routing::catalog::Partition;
 use node_core::service::client::unexpected_reply;
+use node_streams::{StreamView, StreamViewExt, range_of};
 use raft::command::catalog::ShardRecord;
 use raft::command::producer::{PRODUCERS_MAX, Produce, Produced};
 use raft::command::shard::{RecordEntry, ShardAnswer, ShardOp, ShardRejection};
@@ -16,7 +17,6 @@ use raft::types::Millis;
 use ring::digest::{self, SHA256};
 
 use super::{Context, Result, shard_answer};
-use crate::view::{StreamView, StreamViewExt, range_of};
 
 /// Short ids such as `test` would collide by accident.
 const ID_BYTES: std::ops::RangeInclusive<usize> = 16..=128;

@@ -18,6 +18,7 @@ use futures::future::join_all;
 use node_core::routing::catalog::Partition;
 use node_core::sealing::SealingKey;
 use node_core::service::client::unexpected_reply;
+use node_streams::{StreamView, StreamViewExt, range_of};
 use raft::command::catalog::ShardRecord;
 use raft::command::shard::{self as pb, Placed, Recall, RecordEntry, ShardAnswer, ShardOp};
 use raft::planted::{Bug, planted};
@@ -30,7 +31,6 @@ use super::producer::{Earlier, ProducerCall, rejection_error};
 use super::{Result, find_stream, is_replaced, shard_answer};
 use crate::meters::{Meter, Put};
 use crate::ops::Context;
-use crate::view::{StreamView, StreamViewExt, range_of};
 
 /// A retry arrives within this time of the first attempt. Shards remember calls for five minutes.
 const REPEATED: Millis = Millis(10 * 60 * 1000);

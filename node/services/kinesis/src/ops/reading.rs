@@ -14,6 +14,7 @@ use api_wire::timestamp::Timestamp;
 use node_core::routing::catalog::Partition;
 use node_core::service::Streamed;
 use node_core::service::client::unexpected_reply;
+use node_streams::{StreamView, StreamViewExt, range_of};
 use raft::command::catalog::{ResourceKey, ShardRecord};
 use raft::command::shard::{ReadRecords, Records, ShardAnswer, ShardOp, ShardRejection, Span};
 use raft::planted::{Bug, planted};
@@ -24,7 +25,6 @@ use super::{Result, current_stream, shard_read, stream_with_shard};
 use crate::meters::{Meter, Read};
 use crate::metrics::Streams;
 use crate::ops::Context;
-use crate::view::{StreamView, StreamViewExt, range_of};
 
 /// A response ends with the record that reaches this size. AWS returns at most 10 MiB.
 const BYTES_MAX: u64 = 9 << 20;

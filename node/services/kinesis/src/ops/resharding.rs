@@ -6,6 +6,7 @@ use api_kinesis::{
     Done, HashRange, MergeShards, OnStream, ShardId, SplitShard, StreamMode, StreamRef,
     UpdateShardCountInput, UpdateShardCountOutput, errors,
 };
+use node_streams::{StreamView, StreamViewExt, range_of};
 use raft::command::catalog::{ShardPhase, ShardRecord};
 use raft::types::Millis;
 
@@ -14,7 +15,6 @@ use super::describe::open_shards;
 use super::{Result, current_stream};
 use crate::ops::Context;
 use crate::streams::{self, SHARDS_MAX};
-use crate::view::{StreamView, StreamViewExt, range_of};
 
 /// Maximum number of times a stream can be scaled per day.
 const SCALINGS_MAX: usize = 10;

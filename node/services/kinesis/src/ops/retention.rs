@@ -5,12 +5,12 @@ use api_kinesis::{
     StreamRef, StreamSettings,
 };
 use futures::future::join_all;
+use node_streams::StreamViewExt;
 use raft::command::shard::ShardOp;
 
 use super::settings::change_settings;
 use super::{Result, current_stream, shard_answer};
 use crate::ops::Context;
-use crate::view::StreamViewExt;
 
 /// Number of shards configured concurrently. Most of them may have to be woken.
 const AT_ONCE_MAX: usize = 64;

@@ -8,13 +8,13 @@ use api_kinesis::{
     UpdateStreamRecordDistributionStrategyInput, UpdateStreamWarmThroughputInput,
     UpdateStreamWarmThroughputOutput, errors,
 };
+use node_streams::{StreamView, StreamViewExt, encryption, stream_key};
 use raft::types::Millis;
 
 use super::change::{Change, change_stream};
 use super::encryption::data_key;
 use super::{Result, check_active, current_stream};
 use crate::ops::Context;
-use crate::view::{StreamView, StreamViewExt, encryption, stream_key};
 
 /// Maximum number of mode changes per stream and day.
 const MODE_CHANGES_MAX: usize = 2;

@@ -22,6 +22,7 @@ use node_core::routing::readers;
 use node_core::routing::router::RouteError;
 use node_core::sealing::Sealer;
 use node_core::service::Streamed;
+use node_streams::{Stream as StreamType, StreamView, StreamViewExt, stream_key};
 use raft::command::catalog::ShardRecord;
 use raft::command::shard as pb;
 use raft::command::shard::{ReadRecords, Records};
@@ -35,7 +36,6 @@ use super::{Result, consumers, current_stream};
 use crate::meters::Meter;
 use crate::metrics::Streams;
 use crate::ops::Context;
-use crate::view::{Stream as StreamType, StreamView, StreamViewExt, stream_key};
 
 /// How long a subscription lasts.
 const LASTS: Duration = Duration::from_secs(5 * 60);
@@ -230,8 +230,7 @@ impl Subscription {
         let counted = reading::count(&self.streams, Some(&stream), shard, &read, behind);
         Meter(&self.meters, view).pushed(&self.consumer_name, counted);
         let since_ms = span.now_ms.saturating_sub(behind);
-        let progress =
-            crate::progress::Progress { version: span.now_ms, next: read.next, since_ms };
+        let progress = node_streams::Progress { version: span.now_ms, next: read.next, since_ms };
         self.streams
             .count(Some(&stream), shard.0, |totals| totals.pushed(&self.consumer_name, progress));
         self.question.from = read.next + u64::from(planted(Bug::RecordUnsent));

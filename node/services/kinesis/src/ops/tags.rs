@@ -8,6 +8,7 @@ use api_kinesis::{
     RemoveTagsFromStreamInput, Resource, StreamRef, TagResourceInput, UntagResourceInput, errors,
 };
 use node_core::service::client::unexpected_reply;
+use node_streams::{StreamView, StreamViewExt, stream_key};
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, ConsumerRecord, TagResource, UntagResource,
 };
@@ -16,7 +17,6 @@ use super::change::{Change, change_stream};
 use super::settings::change_settings;
 use super::{Result, consumers, current_stream};
 use crate::ops::Context;
-use crate::view::{StreamView, StreamViewExt, stream_key};
 
 pub(super) async fn add_tags_to_stream(
     context: &Context<'_>,

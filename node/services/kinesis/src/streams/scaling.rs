@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use api_kinesis::ON_DEMAND_SHARDS;
 use api_kinesis::scaling::{NewShard, Parent};
+use node_streams::{SHARD_BYTES_PER_SECOND, SHARD_RECORDS_PER_SECOND, range_of};
 use raft::command::catalog::{ShardPhase, ShardRecord, StreamRecord};
 use raft::command::shard::Load;
 use raft::types::Millis;
 
 use super::{open_count, reshard};
-use crate::view::{SHARD_BYTES_PER_SECOND, SHARD_RECORDS_PER_SECOND, range_of};
 
 /// A shard is split above this share of a provisioned shard's capacity.
 pub(crate) const SPLIT_ABOVE: f64 = 0.5;

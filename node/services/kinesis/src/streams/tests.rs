@@ -29,7 +29,7 @@ fn scaled(before: &StreamRecord, target: usize, now: Millis) -> StreamRecord {
     let open = numbers(before, ShardPhase::Open);
     let range = |number: &u32| {
         let shard = &before.shards[*number as usize];
-        crate::view::range_of(shard)
+        node_streams::range_of(shard)
     };
     let ranges: Vec<HashRange> = open.iter().map(range).collect();
     placed(reshard(before, &open, &scaling::plan(&ranges, target), now))
@@ -109,7 +109,7 @@ fn closed_shards_go_with_their_last_records() {
 }
 
 fn assert_each_key_once<'a>(shards: impl Iterator<Item = &'a ShardRecord>, ms: u64) {
-    let mut ranges: Vec<HashRange> = shards.map(crate::view::range_of).collect();
+    let mut ranges: Vec<HashRange> = shards.map(node_streams::range_of).collect();
     ranges.sort_by_key(|range| range.first.0);
     let are_adjacent = ranges.windows(2).all(|two| two[0].ends_before(&two[1]));
     assert!(are_adjacent, "at {ms}");

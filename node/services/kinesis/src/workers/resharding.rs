@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use node_core::routing::internal_client::InternalClient;
 use node_core::workers::frame::{Need, Turn, Worker};
+use node_streams::{Stream, StreamView, StreamViewExt};
 use raft::command::catalog::{CatalogAnswer, CatalogOp, EndShard, SetStream, ShardPhase};
 use raft::command::shard::{CloseShard, ShardAnswer, ShardOp, Span};
 use raft::feature_level::Level;
@@ -17,7 +18,6 @@ use raft::machine::{Machine, MachineKind, Wake};
 use raft::types::{GroupId, Millis};
 
 use crate::streams;
-use crate::view::{Stream, StreamView, StreamViewExt};
 
 /// Delay before retrying after a failure.
 const PAUSE: Duration = Duration::from_millis(500);

@@ -12,6 +12,7 @@ use futures::future::{BoxFuture, FutureExt};
 use futures::stream::{self, StreamExt};
 use node_core::routing::internal_client::InternalClient;
 use node_core::workers::frame::{Guard, Sweep};
+use node_streams::{Stream, StreamView, StreamViewExt};
 use parking_lot::Mutex;
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, ResourceKey, SetStream, ShardPhase, ShardRecord, StreamRecord,
@@ -25,7 +26,6 @@ use tokio::time::{Instant, MissedTickBehavior};
 
 use crate::config;
 use crate::streams::{scaling, without_expired};
-use crate::view::{Stream, StreamView, StreamViewExt};
 
 /// The shortest and longest interval between checks.
 const INTERVALS: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(10)];

@@ -2,7 +2,7 @@
 
 use api_wire::arn::Arn;
 use node_core::service::Backend;
-use node_kinesis::{Progress, StreamReader};
+use node_streams::{Progress, StreamReader};
 use raft::command::catalog::ShardRecord;
 
 use super::round::Position;

@@ -11,7 +11,7 @@ use futures::future::try_join_all;
 use node_core::access::{Keys, Requester};
 use node_core::routing::catalog::{Partition, View};
 use node_core::service::Backend;
-use node_kinesis::Stream;
+use node_streams::Stream;
 use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::command::shard::{ReadRecords, Records};
 
@@ -47,7 +47,7 @@ pub(super) fn authorize(
     source_arn: &str,
     role: Role<'_>,
 ) -> Result<Requester, String> {
-    let target = Arn::parse(source_arn).and_then(|arn| node_kinesis::target(&backend.catalog, arn));
+    let target = Arn::parse(source_arn).and_then(|arn| node_streams::target(&backend.catalog, arn));
     let target = target.ok_or_else(|| not_found(source_arn))?;
     let session = role.session(backend).map_err(|error| error.to_string())?;
     let actions: &[&str] = match source_arn.contains("/consumer/") {

@@ -22,11 +22,11 @@ pub struct Stream {
     /// The closed shards, sorted by closing time, each with its shard index.
     by_closed_ms: Vec<(u64, usize)>,
     /// Which shards are open for clients.
-    pub(crate) lineage: Lineage,
+    pub lineage: Lineage,
 }
 
 /// A stream's record, partitions and parsed attributes.
-pub(crate) type StreamView = View<Stream>;
+pub type StreamView = View<Stream>;
 
 impl Resource for Stream {
     const TYPE: ResourceType = ResourceType::Stream;
@@ -59,14 +59,14 @@ impl Resource for Stream {
 }
 
 /// The encryption of a stream under a KMS key.
-pub(crate) fn encryption(stream: &ResourceKey, key_id: &str) -> Encryption {
+pub fn encryption(stream: &ResourceKey, key_id: &str) -> Encryption {
     let name = format!("stream/{}", stream.name);
     let arn = Arn::new("kinesis", &stream.region, &stream.account, &name);
     Encryption::new(key_id, arn.to_string(), None)
 }
 
 /// Values derived from a stream's settings and record.
-pub(crate) trait StreamViewExt {
+pub trait StreamViewExt {
     /// The stream's shards and consumers.
     fn content(&self) -> &StreamRecord;
 
@@ -88,6 +88,7 @@ pub(crate) trait StreamViewExt {
 }
 
 impl StreamViewExt for StreamView {
+    #[inline]
     fn content(&self) -> &StreamRecord {
         static NOTHING: StreamRecord = StreamRecord {
             shards: Vec::new(),
@@ -99,6 +100,7 @@ impl StreamViewExt for StreamView {
         self.record.stream.as_ref().unwrap_or(&NOTHING)
     }
 
+    #[inline]
     fn shard_of(&self, key: HashKey) -> Option<(&ShardRecord, &Partition)> {
         let at = self.by_last_key.partition_point(|(last, ..)| *last < key);
         let (_, shard, partition) = self.by_last_key.get(at)?;
@@ -138,8 +140,8 @@ impl StreamViewExt for StreamView {
 }
 
 /// A provisioned shard's write capacity per second.
-pub(crate) const SHARD_RECORDS_PER_SECOND: u32 = 1_000;
-pub(crate) const SHARD_BYTES_PER_SECOND: u64 = 1 << 20;
+pub const SHARD_RECORDS_PER_SECOND: u32 = 1_000;
+pub const SHARD_BYTES_PER_SECOND: u64 = 1 << 20;
 
 /// Whether a shard accepts records, according to the catalog.
 fn takes_records(shard: &ShardRecord) -> bool {
@@ -147,7 +149,8 @@ fn takes_records(shard: &ShardRecord) -> bool {
 }
 
 /// The hash keys of a shard.
-pub(crate) fn range_of(shard: &ShardRecord) -> HashRange {
+#[inline]
+pub fn range_of(shard: &ShardRecord) -> HashRange {
     let key = |bytes: &[u8], default| HashKey::from_bytes(bytes).unwrap_or(default);
     HashRange {
         first: key(&shard.first_hash_key, HashKey::MIN),
@@ -156,7 +159,7 @@ pub(crate) fn range_of(shard: &ShardRecord) -> HashRange {
 }
 
 /// The catalog key of a stream.
-pub(crate) fn stream_key(stream: &StreamRef) -> ResourceKey {
+pub fn stream_key(stream: &StreamRef) -> ResourceKey {
     ResourceKey {
         resource_type: ResourceType::Stream.into(),
         account: stream.account.as_str().to_owned(),
