@@ -1,1 +1,3 @@
 //! The parts that several services use. This crate depends on no service.
+
+pub mod code;

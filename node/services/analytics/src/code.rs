@@ -1,4 +1,4 @@
-//! Copies jars and scripts into Lambda's code storage, one piece at a time.
+//! Copies jars and scripts into the code storage, one piece at a time.
 
 use api_analytics::errors::{ensure, invalid};
 use api_analytics::runner::Code;
@@ -11,7 +11,7 @@ use bytes::Bytes;
 use futures::TryStreamExt;
 use node_core::access::Requester;
 use node_core::service::{Backend, random_id};
-use node_lambda::code::{self as files, PIECE_BYTES};
+use node_shared::code::{self as files, PIECE_BYTES};
 use raft::command::catalog::ResourceKey;
 use tokio::time::timeout;
 

@@ -18,13 +18,13 @@ use node_core::service::functions::FunctionHost;
 use node_core::service::{Backend, Responding, Service};
 use node_core::workers::Workers;
 use node_s3::{Objects, S3Config};
+use node_shared::code;
 use raft::command::catalog::{Quota, QuotaExceeded, ResourceKey};
 use raft::machine::Machine;
 use raft::peers::pb::ServiceMessage;
 use raft::types::GroupId;
 use tokio::sync::{Notify, Semaphore};
 
-pub mod code;
 mod control;
 mod coordinator;
 mod counters;
@@ -45,6 +45,7 @@ mod runners;
 mod task;
 mod triggers;
 mod web_pages;
+mod zip_file;
 
 pub use mappings::status::mapping_error;
 pub use mappings::stream::progress::stream_readers;
@@ -95,7 +96,7 @@ impl Lambda {
             client: Client::new(backend.env.net.clone(), true),
             objects: Objects::new(backend, s3),
             counters: Arc::default(),
-            downloads: Arc::new(Semaphore::new(code::download::DOWNLOADS_MAX)),
+            downloads: Arc::new(Semaphore::new(zip_file::download::DOWNLOADS_MAX)),
             imports: Arc::new(Semaphore::new(2)),
         }
     }
@@ -145,7 +146,7 @@ impl Service for Lambda {
 
     fn route<'a>(&'a self, backend: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {
         web_pages::reject(backend, head)
-            .or_else(|| code::download::route(backend, &self.downloads, head))
+            .or_else(|| zip_file::download::route(backend, &self.downloads, head))
     }
 
     fn newer_settings(
@@ -167,7 +168,7 @@ impl Service for Lambda {
 
     fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
         workers.add(coordinator::Coordinator::new(self, backend));
-        workers.add_sweep(code::sweeper::CodeSweeper(backend.clone()));
+        workers.add_sweep(code::CodeSweeper(backend.clone()));
     }
 
     fn over_quota(&self, _: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {

@@ -11,13 +11,14 @@ use api_wire::types::{AccountId, Blob};
 use bytes::Bytes;
 use node_core::access::{Keys, Target};
 use node_core::service::Backend;
+use node_shared::code;
 use ring::digest::{SHA256, digest};
 use serde::de::DeserializeOwned;
 use tokio::time::Instant;
 
 use crate::function::{Function, FunctionName};
 use crate::invoker::{convert, encode};
-use crate::{Context, PRINCIPAL, code, partitions};
+use crate::{Context, PRINCIPAL, partitions};
 
 type Response = Result<RunnerResponse, ApiError>;
 

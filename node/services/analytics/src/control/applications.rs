@@ -202,7 +202,7 @@ async fn complete(
 /// Deletes the code of a rejected version. The catalog keeps it if a stored version uses it.
 async fn discard(backend: &Backend, key: &ResourceKey, version: &Version) {
     if let Some(code) = &version.code {
-        node_lambda::code::discard(backend, key, &code.file.id).await;
+        node_shared::code::discard(backend, key, &code.file.id).await;
     }
 }
 

@@ -9,7 +9,7 @@ use raft::command::catalog::{ResourceKey, ResourceType};
 
 use super::{Page, Result, current, qualified, unqualified};
 use crate::function::{Function, FunctionName, Version};
-use crate::{Context, code};
+use crate::{Context, zip_file};
 
 pub(crate) async fn get_function(
     context: &Context<'_>,
@@ -23,7 +23,7 @@ pub(crate) async fn get_function(
         configuration: Some(configuration(&name, version)),
         code: Some(FunctionCodeLocation {
             repository_type: Some("S3".to_owned()),
-            location: Some(code::download::url(context, &name.key, &version.code.id)?),
+            location: Some(zip_file::download::url(context, &name.key, &version.code.id)?),
             ..FunctionCodeLocation::default()
         }),
         tags: (!tags.is_empty()).then(|| tags.clone()),

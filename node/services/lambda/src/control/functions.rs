@@ -9,6 +9,7 @@ use bytes::Bytes;
 use node_core::routing::catalog::Resource;
 use node_core::service::change_attributes::Attributes;
 use node_core::service::create::create_once_free;
+use node_shared::code::{self, CODE_IDS};
 use raft::command::catalog::{CatalogAnswer, CatalogOp, CreateResource};
 use tokio::sync::SemaphorePermit;
 use tokio::time::timeout;
@@ -16,8 +17,8 @@ use tokio::time::timeout;
 use super::describe::configuration;
 use super::settings::{self, is_set, reject};
 use super::{Result, change, current, now_ms, qualified, revise, tags, unqualified};
-use crate::function::{CODE_IDS, Function, FunctionName, LATEST, Version};
-use crate::{Context, code};
+use crate::function::{Function, FunctionName, LATEST, Version};
+use crate::{Context, zip_file};
 
 /// The attribute with the idempotency key of the call that created the function.
 const CREATED_BY: &str = "CreatedBy";
@@ -43,7 +44,7 @@ pub(crate) async fn create_function(
     }
     settings::check_role(context, name, &config).await?;
     let (zip, _slot) = zip_file(context, input.code).await?;
-    let code = code::check(backend, &name.key.name, zip.clone()).await?;
+    let code = zip_file::check(backend, &name.key.name, zip.clone()).await?;
     let mut function = Function::default();
     let latest = edit_latest(context, &mut function, &None)?;
     (latest.name, latest.code, latest.config) = (LATEST.to_owned(), code, config);
@@ -85,7 +86,7 @@ pub(crate) async fn update_function_code(
         source_kms_key_arn: input.source_kms_key_arn,
     };
     let (zip, _slot) = zip_file(context, source).await?;
-    let code = code::check(context.backend, &name.key.name, zip.clone()).await?;
+    let code = zip_file::check(context.backend, &name.key.name, zip.clone()).await?;
     let edit = |function: &mut Function| {
         let latest = edit_latest(context, function, &input.revision_id)?;
         let mut is_same = latest.code.sha256 == code.sha256;
@@ -236,7 +237,7 @@ async fn upload(
     zip: &[u8],
     commit: impl Future<Output = Result<Function>>,
 ) -> Result<Function> {
-    let result = match code::write(context, &name.key, id, zip).await {
+    let result = match zip_file::write(context, &name.key, id, zip).await {
         Ok(()) => commit.await,
         Err(error) => Err(error),
     };

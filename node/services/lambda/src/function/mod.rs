@@ -11,7 +11,6 @@ mod name;
 mod record;
 
 pub(crate) use name::FunctionName;
-pub use record::CODE_IDS;
 pub(crate) use record::*;
 
 /// The version that serves an invocation.

@@ -8,14 +8,13 @@ use std::sync::{Arc, OnceLock};
 use node_core::access::Target;
 use node_core::routing::catalog::Resource;
 use node_core::service::change_attributes::Attributes;
+use node_shared::code::CODE_IDS;
 use raft::command::catalog::{ResourceRecord, ResourceType};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 /// The name of the version that can change.
 pub(crate) const LATEST: &str = "$LATEST";
-/// The attribute with the ids of all versions' code. The catalog keeps that code from deletion.
-pub const CODE_IDS: &str = "Code";
 const SETTINGS: &str = "Settings";
 const VERSION_PREFIX: &str = "Version/";
 

@@ -1,21 +1,18 @@
-//! Stores zip files. Each is a resource with one shard, whose records are the file's pieces.
+//! Stores the code of functions and Flink applications, which are its owners.
 //!
-//! Flink applications store their jars and scripts here too. An owner is a function or an
-//! application.
+//! Each file is a resource with one shard, whose records are the file's pieces.
 
-use std::io::Cursor;
 use std::marker::PhantomData;
 use std::time::Duration;
 
-use api_lambda::{archive, errors, specs};
+use api_lambda::errors;
 use api_wire::error::{ApiError, internal_failure, service_unavailable};
-use base64::prelude::*;
 use bytes::Bytes;
 use node_core::routing::catalog::Resource;
 use node_core::routing::router::RouteError;
 use node_core::service::change_attributes::Attributes;
 use node_core::service::create::create_once_free;
-use node_core::service::{Backend, Request, fresh_invocation, random_id};
+use node_core::service::{Backend, Request, fresh_invocation};
 use raft::command::catalog::{
     CatalogOp, CreateResource, ResourceKey, ResourceRecord, ResourceType,
 };
@@ -24,15 +21,14 @@ use raft::command::shard::{
 };
 use raft::machine::Machine;
 use raft::types::GroupId;
-use ring::digest::{SHA256, digest};
 use ring::rand::SystemRandom;
 
-pub use crate::function::CODE_IDS;
-use crate::function::{Code, Function};
+mod sweeper;
 
-pub(crate) mod download;
-pub(crate) mod sweeper;
+pub use sweeper::CodeSweeper;
 
+/// The attribute with the ids of all versions' code. The catalog keeps that code from deletion.
+pub const CODE_IDS: &str = "Code";
 /// The size of a record.
 pub const PIECE_BYTES: u64 = 1 << 20;
 /// About 1,000 years. A shard without a retention is never parked.
@@ -40,50 +36,22 @@ const RETENTION_MS: u64 = 1 << 45;
 /// The attribute that the catalog counts towards the quota.
 const SIZE: &str = "CodeSize";
 /// The attribute with the key that signs download URLs.
-const SECRET: &str = "Secret";
+pub const SECRET: &str = "Secret";
 const TYPES: [ResourceType; 2] = [ResourceType::FunctionCode, ResourceType::ApplicationCode];
 
-struct Zip<Owner = Function> {
+/// The parsed record of a file.
+pub struct CodeFile<Owner> {
     owner: PhantomData<Owner>,
-    bytes: u64,
+    pub bytes: u64,
 }
 
-impl<Owner: Resource> Resource for Zip<Owner> {
+impl<Owner: Resource> Resource for CodeFile<Owner> {
     const TYPE: ResourceType = Owner::TYPE.code();
 
     fn parse(record: &ResourceRecord) -> Self {
         let bytes = record.attributes.get(SIZE).and_then(|size| size.parse().ok());
-        Zip { owner: PhantomData, bytes: bytes.unwrap_or(0) }
+        CodeFile { owner: PhantomData, bytes: bytes.unwrap_or(0) }
     }
-}
-
-/// Checks and hashes an uploaded file, and gives it a new id.
-pub(crate) async fn check(backend: &Backend, function: &str, zip: Bytes) -> Result<Code, ApiError> {
-    if zip.len() > archive::ZIPPED_BYTES_MAX {
-        let message = format!("A zip file has at most {} bytes.", archive::ZIPPED_BYTES_MAX);
-        return Err(ApiError::new(&specs::REQUEST_TOO_LARGE, message));
-    }
-    let id = format!("{function}.{}", random_id(&backend.env));
-    let check = move || {
-        archive::open(Cursor::new(&zip[..])).map_err(errors::invalid)?;
-        let sha256 = BASE64_STANDARD.encode(digest(&SHA256, &zip));
-        Ok(Code { id, sha256, bytes: zip.len() as u64 })
-    };
-    backend.env.io.compute(check).await.map_err(|_| internal_failure())?
-}
-
-/// Stores a whole file.
-pub(crate) async fn write(
-    request: &Request<'_>,
-    function: &ResourceKey,
-    id: &str,
-    zip: &[u8],
-) -> Result<(), ApiError> {
-    let file = create(request, function, id, zip.len() as u64).await?;
-    for (index, piece) in (0..).zip(zip.chunks(PIECE_BYTES as usize)) {
-        append(request, file, index, Bytes::copy_from_slice(piece)).await?;
-    }
-    Ok(())
 }
 
 /// Creates an empty file for `bytes`. The sweeper removes it unless its owner soon refers to it.
@@ -134,10 +102,11 @@ pub async fn read<Owner: Resource>(
     id: &str,
     offset: u64,
 ) -> Result<Bytes, ApiError> {
-    let zip = backend.catalog.resource::<Zip<Owner>>(&key(owner, id), backend.limits.timeout).await;
-    let zip = zip.map_err(|_| service_unavailable())?;
-    let zip = zip.ok_or_else(|| errors::not_found("The code was deleted."))?;
-    if offset >= zip.bytes {
+    let file =
+        backend.catalog.resource::<CodeFile<Owner>>(&key(owner, id), backend.limits.timeout).await;
+    let file = file.map_err(|_| service_unavailable())?;
+    let file = file.ok_or_else(|| errors::not_found("The code was deleted."))?;
+    if offset >= file.bytes {
         return Ok(Bytes::new());
     }
     let question = ReadRecords {
@@ -146,7 +115,7 @@ pub async fn read<Owner: Resource>(
         bytes_max: PIECE_BYTES,
         ..ReadRecords::default()
     };
-    let found = backend.internal().records(zip.partition(0), question, Duration::ZERO).await;
+    let found = backend.internal().records(file.partition(0), question, Duration::ZERO).await;
     let piece = found.ok().and_then(|found| found.ok()?.records.pop());
     let start = (offset % PIECE_BYTES) as usize;
     let piece = piece.filter(|piece| piece.index == question.from && start < piece.data.len());
@@ -163,12 +132,13 @@ pub async fn discard(backend: &Backend, owner: &ResourceKey, id: &str) {
 }
 
 /// The settings of a new shard of code.
-pub(crate) fn newer_settings(key: &ResourceKey, machine: &Machine) -> Option<Bytes> {
+pub fn newer_settings(key: &ResourceKey, machine: &Machine) -> Option<Bytes> {
     let settings = Configure { version: 1, retention_ms: RETENTION_MS, ..Configure::default() };
     (TYPES.contains(&key.resource_type()) && machine.as_shard()?.config_version() == 0)
         .then(|| ShardCommand::own(ShardOp::Configure(settings)))
 }
 
-fn key(owner: &ResourceKey, id: &str) -> ResourceKey {
+/// The catalog key of an owner's file.
+pub fn key(owner: &ResourceKey, id: &str) -> ResourceKey {
     ResourceKey { name: id.to_owned(), ..owner.with_type(owner.resource_type().code()) }
 }

@@ -8,12 +8,13 @@ use http::request::Parts;
 use http::{Method, Response, StatusCode};
 use node_core::routing::catalog::View;
 use node_core::service::{Backend, Request, Responding};
+use node_shared::code::{CodeFile, PIECE_BYTES, SECRET, key, read};
 use raft::command::catalog::ResourceKey;
 use ring::hmac;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
 
-use super::{Function, PIECE_BYTES, SECRET, Zip, key, read};
+use crate::function::Function;
 
 /// No bucket can have this name.
 const PATH: &str = "/_function-code/";
@@ -64,7 +65,7 @@ async fn download(
     let slot = slots.clone().try_acquire_owned().map_err(|_| unavailable)?;
     let (account, region) = (account.to_owned(), region.to_owned());
     let key = key(&ResourceKey { account, region, ..ResourceKey::default() }, id);
-    let zip = backend.catalog.resource::<Zip>(&key, backend.limits.timeout).await;
+    let zip = backend.catalog.resource::<CodeFile<Function>>(&key, backend.limits.timeout).await;
     let zip = zip.map_err(|_| unavailable)?.ok_or(denied)?;
     let now = backend.env.clock.stamp().ok_or(unavailable)?;
     if !is_valid(&secret(&zip).ok_or(denied)?, expires, signature, now.0) {
@@ -85,7 +86,7 @@ fn is_valid(secret: &hmac::Key, expires: &str, signature: &str, now_ms: u64) -> 
         && expires.parse().is_ok_and(|expires_ms: u64| now_ms < expires_ms)
 }
 
-fn secret(zip: &View<Zip>) -> Option<hmac::Key> {
+fn secret(zip: &View<CodeFile<Function>>) -> Option<hmac::Key> {
     Some(hmac::Key::new(hmac::HMAC_SHA256, zip.record.attributes.get(SECRET)?.as_bytes()))
 }
 

@@ -14,7 +14,7 @@ use super::{CODE_IDS, TYPES};
 const INTERVAL: Duration = Duration::from_secs(60);
 const PAGE_RECORDS: usize = 200;
 
-pub(crate) struct CodeSweeper(pub(crate) Backend);
+pub struct CodeSweeper(pub Backend);
 
 impl Sweep for CodeSweeper {
     const NAME: &'static str = "function_code";
