@@ -1,3 +1,4 @@
 //! The parts that several services use. This crate depends on no service.
 
 pub mod code;
+pub mod logs;

@@ -12,6 +12,7 @@ use bytes::Bytes;
 use node_core::access::{Keys, Target};
 use node_core::service::Backend;
 use node_shared::code;
+use node_shared::logs::{Append, Event};
 use ring::digest::{SHA256, digest};
 use serde::de::DeserializeOwned;
 use tokio::time::Instant;
@@ -68,10 +69,9 @@ pub(crate) async fn put_function_logs(context: &Context<'_>, input: RunnerReques
     let arn = Arn::new("lambda", &logs.region, &logs.account, &format!("function:{}", logs.name))
         .to_string();
     let sender = node_identity::service_session(access, catalog, PRINCIPAL, &arn, &logs.role);
-    let events =
-        logs.lines.into_iter().map(|(time_ms, message)| node_logs::Event { time_ms, message });
+    let events = logs.lines.into_iter().map(|(time_ms, message)| Event { time_ms, message });
     let id = digest(&SHA256, format!("{} {}", logs.sequence, logs.stream).as_bytes());
-    let append = node_logs::Append {
+    let append = Append {
         sender: &sender.ok_or_else(|| invalid("The function's role cannot be assumed."))?,
         account: &logs.account,
         region: &logs.region,
@@ -80,7 +80,7 @@ pub(crate) async fn put_function_logs(context: &Context<'_>, input: RunnerReques
         id: Bytes::copy_from_slice(&id.as_ref()[..16]),
         events: &Vec::from_iter(events),
     };
-    node_logs::append(context.backend, append).await?;
+    node_shared::logs::append(context.backend, append).await?;
     respond("{}".into())
 }
 

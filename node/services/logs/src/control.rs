@@ -4,6 +4,7 @@ use api_logs::*;
 use api_wire::error::{ApiError, internal_failure, service_unavailable};
 use api_wire::page::{self, List};
 use node_core::service::create::create_once_free;
+use node_shared::logs;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, ResourceRecord, SetAttributes};
 
 use crate::group::{self, RETENTION_DAYS, key_of};
@@ -17,7 +18,7 @@ pub(crate) async fn create_log_group(
     input: CreateLogGroupInput,
 ) -> Result<Done> {
     input.check()?;
-    let mut create = group::creation(context.backend, key_of(context, &input.log_group_name)?);
+    let mut create = logs::creation(context.backend, key_of(context, &input.log_group_name)?);
     create.given = [(CREATOR.to_owned(), format!("{:x}", context.invocation))].into();
     create.complete = create.given.clone();
     create.tags = input.tags.unwrap_or_default();
@@ -94,7 +95,7 @@ pub(crate) async fn describe_log_groups(
 
 fn describe(record: &ResourceRecord) -> LogGroup {
     let key = record.key.clone().unwrap_or_default();
-    let arn = group::arn(&key, None);
+    let arn = logs::arn(&key, None);
     LogGroup {
         log_group_name: Some(key.name),
         creation_time: Some(record.created_ms),

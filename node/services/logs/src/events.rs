@@ -4,8 +4,9 @@ use std::ops::Range;
 
 use api_logs::*;
 use node_core::routing::catalog::View;
+use node_shared::logs::{Group, events_of};
 
-use crate::group::{self, Group, either, events_of};
+use crate::group::{self, either};
 use crate::scan::Scan;
 use crate::{Context, Result};
 

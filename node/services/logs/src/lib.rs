@@ -1,4 +1,5 @@
-//! Amazon CloudWatch Logs on a node. Other services [`append`] events, and clients read them.
+//! Amazon CloudWatch Logs on a node. Other services append events ([`node_shared::logs`]),
+//! and clients read them.
 
 use std::time::Duration;
 
@@ -13,7 +14,6 @@ use raft::command::shard::ShardCommand;
 use raft::machine::Machine;
 use tokio::sync::Semaphore;
 
-mod append;
 mod control;
 mod events;
 mod group;
@@ -21,10 +21,8 @@ mod permissions;
 mod scan;
 mod streams;
 
-pub use append::{Append, append};
 use control::*;
 use events::{filter_log_events, get_log_events};
-pub use group::Event;
 use streams::describe_log_streams;
 
 node_core::declare_metrics! {

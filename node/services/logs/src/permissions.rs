@@ -5,8 +5,9 @@ use api_logs::*;
 use api_wire::arn::Arn;
 use node_core::access::{Keys, request_tags};
 use node_core::service::Request;
+use node_shared::logs::target;
 
-use crate::group::{either, key_of, target};
+use crate::group::{either, key_of};
 use crate::{Logs, Result};
 
 node_core::permissions! { Logs, |context, input|

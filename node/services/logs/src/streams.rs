@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use api_logs::*;
 use api_wire::page;
+use node_shared::logs::{self, events_of};
 
-use crate::group::{self, either, events_of};
+use crate::group::{self, either};
 use crate::scan::Scan;
 use crate::{Context, Result};
 
@@ -43,7 +44,7 @@ pub(crate) async fn describe_log_streams(
     let (streams, has_more) = page::take(sorted.into_iter(), limit);
     let next_token = streams.last().filter(|_| has_more).map(|(rank, _)| group.pages.token(rank));
     let streams = streams.into_iter().map(|(_, stream)| LogStream {
-        arn: Some(group::arn(&group.key, stream.log_stream_name.as_deref())),
+        arn: Some(logs::arn(&group.key, stream.log_stream_name.as_deref())),
         // AWS has deprecated this member, and always reports 0.
         stored_bytes: Some(0),
         ..stream

@@ -7,6 +7,7 @@ use api_analytics::runner::{self, CodePart, Logs, ReadCode};
 use base64::prelude::*;
 use bytes::Bytes;
 use node_core::routing::catalog::View;
+use node_shared::logs::{Append, Event};
 use raft::command::catalog::{ResourceKey, ResourceType};
 use ring::digest::{SHA256, digest};
 use serde_json::{Value, json};
@@ -45,9 +46,9 @@ pub(crate) async fn put_application_logs(context: &Context<'_>, logs: Logs) -> R
     let configured = application.running_version().log_stream();
     let (group, stream) = configured.unwrap_or((&own_group, &logs.process));
     let id = format!("{} {} {}", application.id, logs.sequence, logs.process);
-    let event = |(time_ms, message)| node_logs::Event { time_ms, message };
+    let event = |(time_ms, message)| Event { time_ms, message };
     let events = Vec::from_iter(logs.lines.into_iter().map(event));
-    let append = node_logs::Append {
+    let append = Append {
         sender: &context.requester,
         account: &application.key.account,
         region: &application.key.region,
@@ -56,7 +57,7 @@ pub(crate) async fn put_application_logs(context: &Context<'_>, logs: Logs) -> R
         id: Bytes::copy_from_slice(&digest(&SHA256, id.as_bytes()).as_ref()[..16]),
         events: &events,
     };
-    node_logs::append(context.backend, append).await?;
+    node_shared::logs::append(context.backend, append).await?;
     Ok(json!({}))
 }
 

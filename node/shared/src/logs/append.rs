@@ -12,7 +12,7 @@ use prost::Message;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, Quota, ResourceKey, ResourceType};
 use raft::command::shard::{PutRecords, RecordEntry, ShardAnswer, ShardOp};
 
-use crate::group::{self, Batch, Event, Group};
+use super::{Batch, Event, Group};
 
 const APPEND_BYTES_MAX: usize = 4 << 20;
 const EVENT_BYTES_MAX: usize = 256 << 10;
@@ -47,9 +47,9 @@ pub async fn append(backend: &Backend, append: Append<'_>) -> Result<(), ApiErro
     if append.events.iter().map(Event::encoded_len).sum::<usize>() > APPEND_BYTES_MAX {
         return Err(invalid(format!("The events exceed {APPEND_BYTES_MAX} bytes.")));
     }
-    let key = group::key(append.account, append.region, append.group);
+    let key = super::key(append.account, append.region, append.group);
     let check = |action, stream| {
-        let target = group::target(backend, &key, Some(stream));
+        let target = super::target(backend, &key, Some(stream));
         let checked = backend.access.check(append.sender, action, &target, &Keys::default());
         checked.map_err(|_| access_denied(&target.arn))
     };
@@ -87,7 +87,7 @@ async fn create(backend: &Backend, key: &ResourceKey) -> Result<(), ApiError> {
     if !free.await {
         return Err(service_unavailable());
     }
-    let mut create = CatalogOp::CreateResource(group::creation(backend, key.clone()));
+    let mut create = CatalogOp::CreateResource(super::creation(backend, key.clone()));
     create.set_quotas(|quota| limits.quotas.limit(quota));
     match backend.internal().catalog(create).await {
         Ok(CatalogAnswer::Resource(_)) => Ok(()),

@@ -1,0 +1,82 @@
+//! Log groups: their catalog records, their names, and the format of their shards' records.
+//!
+//! Lambda and Flink applications [`append()`] events, and CloudWatch Logs reads them.
+
+use api_wire::arn::Arn;
+use api_wire::error::{ApiError, internal_failure};
+use api_wire::page::List;
+use node_core::access::Target;
+use node_core::routing::catalog::Resource;
+use node_core::service::Backend;
+use prost::Message;
+use raft::command::catalog::{CreateResource, ResourceKey, ResourceRecord, ResourceType};
+use raft::command::shard::Record;
+
+mod append;
+
+pub use append::{Append, append};
+
+/// A log event.
+#[derive(Clone, PartialEq, Eq, prost::Message)]
+pub struct Event {
+    /// When it happened, in milliseconds since 1970.
+    #[prost(uint64, tag = "1")]
+    pub time_ms: u64,
+    /// Its text.
+    #[prost(string, tag = "2")]
+    pub message: String,
+}
+
+/// The data of a record. The record's partition key names the log stream.
+#[derive(prost::Message)]
+struct Batch {
+    #[prost(message, repeated, tag = "1")]
+    events: Vec<Event>,
+}
+
+/// A record's events. None is later than its arrival, so a read can seek to a start time.
+pub fn events_of(record: &Record) -> Result<Vec<Event>, ApiError> {
+    let Batch { mut events } = Batch::decode(&record.data[..]).map_err(|_| internal_failure())?;
+    for event in &mut events {
+        event.time_ms = event.time_ms.min(record.arrived_ms);
+    }
+    Ok(events)
+}
+
+pub struct Group {
+    pub key: ResourceKey,
+    /// Makes the tokens of its pages. A later group of the same name rejects them.
+    pub pages: List,
+}
+
+impl Resource for Group {
+    const TYPE: ResourceType = ResourceType::LogGroup;
+
+    fn parse(record: &ResourceRecord) -> Group {
+        let key = record.key.clone().unwrap_or_default();
+        Group { pages: List::of(&[&key.name, &record.created_ms.to_string()]), key }
+    }
+}
+
+pub fn key(account: &str, region: &str, name: &str) -> ResourceKey {
+    let [account, region, name] = [account, region, name].map(str::to_owned);
+    ResourceKey { resource_type: Group::TYPE.into(), account, region, name }
+}
+
+/// The ARN of a group, or of one of its streams.
+pub fn arn(key: &ResourceKey, stream: Option<&str>) -> String {
+    let stream = stream.map(|name| format!(":log-stream:{name}")).unwrap_or_default();
+    let resource = format!("log-group:{}{stream}", key.name);
+    Arn::new("logs", &key.region, &key.account, &resource).to_string()
+}
+
+/// The same as policies see it, with the group's tags.
+pub fn target(backend: &Backend, key: &ResourceKey, stream: Option<&str>) -> Target {
+    let tags = backend.catalog.read(|c| Some(c.resource(key)?.tags.clone()));
+    Target::new(arn(key, stream), "", &tags.unwrap_or_default())
+}
+
+pub fn creation(backend: &Backend, key: ResourceKey) -> CreateResource {
+    let replicas = backend.partitions.replicas;
+    CreateResource { key: Some(key), replicas, partitions: 1, ..CreateResource::default() }
+}
