@@ -1,8 +1,6 @@
 //! The resource that each operation's input names, which is what policies are asked about: the same
 //! for DynamoDB. One object has the members of all operations.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use api::dynamodb::{self, Operation};
 use api::protocol::Input;
 use api::services::{self, Call, recognise};

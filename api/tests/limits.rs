@@ -1,7 +1,5 @@
 //! Limits that are too large for a transcript, and values that no transcript shows.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use api::error::ApiError;
 use api::protocol::Input;
 use api::services::{Call, decompress, recognise};

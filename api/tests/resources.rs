@@ -1,7 +1,5 @@
 //! The resource that each operation's input names, which is what policies are asked about.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use api::protocol::{Input, Operation as _};
 use api::services::{Call, recognise};
 use api::sqs::{self, Operation};

@@ -1,8 +1,6 @@
 //! The resource that each operation's input names, which is what policies are asked about: the same
 //! for SNS. One form has the members of all operations.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 use api::protocol::Input;
 use api::services::{self, Call, recognise};
 use api::sns::{self, Operation};

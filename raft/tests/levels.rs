@@ -1,8 +1,6 @@
 //! Every operation, field, kind of row and message of peers has a level: this reads the sources and
 //! compares their tags with `feature_level/table`.
 
-#![allow(clippy::unwrap_used)]
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};

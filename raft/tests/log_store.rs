@@ -1,7 +1,5 @@
 //! openraft's own storage test suite against the write-ahead log, and a restart.
 
-#![allow(clippy::unwrap_used)]
-
 use bytes::Bytes;
 use futures::StreamExt;
 use openraft::entry::RaftEntry;
@@ -16,8 +14,7 @@ use raft::group::types::{Payload, TypeConfig};
 use raft::types::{GroupId, NodeId};
 use raft::wal::{Wal, WalOptions};
 
-#[path = "common/applied.rs"]
-mod applied;
+use crate::common::applied;
 
 use applied::Applied;
 

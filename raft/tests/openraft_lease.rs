@@ -7,8 +7,6 @@
 //! when the empty append left, which it may never have seen. Should this test fail, openraft has
 //! changed, and the table may go.
 
-#![allow(clippy::unwrap_used)]
-
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
@@ -33,8 +31,7 @@ use raft::types::{GroupId, NodeId};
 use raft::wal::{Wal, WalOptions};
 use tokio::sync::watch;
 
-#[path = "common/applied.rs"]
-mod applied;
+use crate::common::applied;
 
 use applied::Applied;
 

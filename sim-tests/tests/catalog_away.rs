@@ -1,8 +1,6 @@
 //! Queues are deleted and made again under their names while a part of the cluster cannot see that,
 //! for minutes: nothing is acknowledged for a queue that is another one by then.
 
-#![allow(clippy::unwrap_used, reason = "a panic is how a test reports")]
-
 use std::time::Duration;
 
 use sim_tests::rng::Rng;

@@ -1,8 +1,6 @@
 //! A call whose replies are lost for four minutes, and that is made again after each minute, takes
 //! effect once.
 
-#![allow(clippy::unwrap_used, reason = "a panic is how a test reports")]
-
 use std::time::Duration;
 
 use sim_tests::run::run;

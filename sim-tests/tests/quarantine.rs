@@ -2,8 +2,6 @@
 //! queue is lost to its clients until an operator retries, and everybody else notices nothing but
 //! the other faults.
 
-#![allow(clippy::unwrap_used, reason = "a panic is how a test reports")]
-
 use raft::planted::{Bug, plant};
 use sim_tests::run::run;
 use sim_tests::scenario::{Cut, Scenario};

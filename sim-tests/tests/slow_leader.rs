@@ -1,8 +1,6 @@
 //! A leader whose messages take longer than its lease is followed by another one within about the
 //! time of an election, although its followers hear it all the time.
 
-#![allow(clippy::unwrap_used, reason = "a panic is how a test reports")]
-
 use std::collections::BTreeMap;
 use std::time::Duration;
 

@@ -1,7 +1,5 @@
 //! Workloads that no seed draws, under the faults of the simulation.
 
-#![allow(clippy::unwrap_used, reason = "a panic is how a test reports")]
-
 use sim_tests::run::run;
 use sim_tests::scenario::{Cut, Scenario};
 

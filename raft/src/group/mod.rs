@@ -110,7 +110,7 @@ const OPEN_BYTES: u64 = 160 << 10;
 /// openraft allocates its queues ahead, and each entry makes more of them resident. Measured over
 /// the first 2,000 entries of a replica.
 const ENTRY_BYTES: u64 = 384;
-/// The size of these queues (`examples/replica_memory.rs`).
+/// The size of these queues (`benches/replica_memory.rs`).
 const QUEUES_BYTES: u64 = 1_536 << 10;
 
 type RaftHandle = openraft::Raft<TypeConfig, StateMachine>;

@@ -14,7 +14,7 @@ use raft::machine::Machine;
 use raft::store::MemoryStore;
 use raft::types::Millis;
 
-use crate::node::{messages_at, open, options, propose, send, start_in};
+use crate::groups::node::{messages_at, open, options, propose, send, start_in};
 
 const DAY: u64 = 86_400_000;
 const NOW: u64 = 20_000 * DAY;

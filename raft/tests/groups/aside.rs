@@ -13,8 +13,8 @@ use raft::quarantine::Cause;
 use raft::store::MemoryStore;
 use raft::types::GroupId;
 
-use crate::cipher::new_cipher;
-use crate::node::{configure, messages, open, options, send, send_body, start, start_in};
+use crate::common::cipher::new_cipher;
+use crate::groups::node::{configure, messages, open, options, send, send_body, start, start_in};
 
 const BROKEN: GroupId = GroupId(1);
 /// Many times what the log may have.

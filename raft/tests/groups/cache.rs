@@ -6,13 +6,13 @@ use raft::env::Env;
 use raft::groups::GroupsOptions;
 use raft::store::{BlobOptions, MemoryStore};
 
-use crate::cluster::{
+use crate::groups::cluster::{
     GROUP, NODES, Node, caught_up, introduce, open, open_led, start, start_in, stop,
 };
-use crate::gate::{Gate, GatedDisk};
-use crate::node::{configure, options, send, until};
-use crate::quiet::make_lead;
-use crate::simulated;
+use crate::groups::gate::{Gate, GatedDisk};
+use crate::groups::node::{configure, options, send, until};
+use crate::groups::quiet::make_lead;
+use crate::groups::simulated;
 
 fn has_in_memory(node: &Node, index: u64) -> bool {
     let log = node.groups.wal().group(GROUP);

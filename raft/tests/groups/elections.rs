@@ -12,9 +12,9 @@ use raft::peers::server::ReplicaService;
 use raft::store::MemoryStore;
 use raft::types::GroupId;
 
-use crate::cluster::{NODES, Node, introduce, start, stop};
-use crate::node::{TIMEOUT, until};
-use crate::quiet::make_lead;
+use crate::groups::cluster::{NODES, Node, introduce, start, stop};
+use crate::groups::node::{TIMEOUT, until};
+use crate::groups::quiet::make_lead;
 
 /// More than have an election under way at a time.
 const HEALTHY: u64 = 70;

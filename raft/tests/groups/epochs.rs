@@ -9,8 +9,10 @@ use raft::groups::Origin;
 use raft::machine::MachineKind;
 use raft::store::MemoryStore;
 
-use crate::cluster::{GROUP, NODES, Node, caught_up, introduce, open, open_led, start, stop};
-use crate::node::{TIMEOUT, configure, messages, send};
+use crate::groups::cluster::{
+    GROUP, NODES, Node, caught_up, introduce, open, open_led, start, stop,
+};
+use crate::groups::node::{TIMEOUT, configure, messages, send};
 
 /// Waits until this replica leads.
 async fn leads(group: &Group) {

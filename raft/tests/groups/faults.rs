@@ -11,8 +11,8 @@ use raft::store::{MemoryStore, Store};
 use raft::types::GroupId;
 use tokio_util::sync::CancellationToken;
 
-use crate::node::{TIMEOUT, configure, open, send, start};
-use crate::store::Scripted;
+use crate::groups::node::{TIMEOUT, configure, open, send, start};
+use crate::groups::store::Scripted;
 
 #[tokio::test]
 async fn a_failed_checkpoint_ends_the_node() {

@@ -9,7 +9,7 @@ use parking_lot::{Condvar, Mutex};
 use raft::env::real::StdDisk;
 use raft::env::{Disk, DiskFile};
 
-use crate::node::TIMEOUT;
+use crate::groups::node::TIMEOUT;
 
 /// Stops reads of some files.
 #[derive(Default)]

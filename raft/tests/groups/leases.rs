@@ -9,9 +9,9 @@ use raft::env::Uptime;
 use raft::group::Group;
 use raft::store::MemoryStore;
 
-use crate::cluster::{NODES, Node, introduce, open, open_led, start, start_in, stop};
-use crate::node::{TIMEOUT, configure, options, send};
-use crate::simulated;
+use crate::groups::cluster::{NODES, Node, introduce, open, open_led, start, start_in, stop};
+use crate::groups::node::{TIMEOUT, configure, options, send};
+use crate::groups::simulated;
 
 /// Opens the group on three nodes and gives it messages. The first node leads it.
 async fn led_by_first(nodes: &[&Node; 3]) -> Arc<Group> {

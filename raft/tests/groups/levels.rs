@@ -10,12 +10,12 @@ use raft::machine::Machine;
 use raft::quarantine::Cause;
 use raft::store::MemoryStore;
 
-use crate::cluster::{
+use crate::groups::cluster::{
     GROUP, NODES, Node, caught_up, introduce, open, open_led, start, start_in, stop,
 };
-use crate::node::{TIMEOUT, configure, options, propose, send};
-use crate::proxy::Proxy;
-use crate::simulated;
+use crate::groups::node::{TIMEOUT, configure, options, propose, send};
+use crate::groups::proxy::Proxy;
+use crate::groups::simulated;
 
 /// A node that acts as a binary that knows level 8 only.
 async fn start_old(dir: &Path, store: Arc<MemoryStore>) -> Node {

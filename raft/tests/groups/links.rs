@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use raft::store::MemoryStore;
 
-use crate::cluster::{NODES, caught_up, fill, introduce, open, open_led, start, stop};
-use crate::node::{TICK, TIMEOUT, configure, send};
-use crate::simulated;
+use crate::groups::cluster::{NODES, caught_up, fill, introduce, open, open_led, start, stop};
+use crate::groups::node::{TICK, TIMEOUT, configure, send};
+use crate::groups::simulated;
 
 /// No process ends, and so nothing but the node itself closes the connections of its former life.
 #[tokio::test(start_paused = true)]

@@ -9,8 +9,8 @@ use raft::machine::MachineKind;
 use raft::store::MemoryStore;
 use raft::types::NodeId;
 
-use crate::cluster::{GROUP, NODES, Node, caught_up, introduce, open_led, start};
-use crate::node::{configure, messages, send};
+use crate::groups::cluster::{GROUP, NODES, Node, caught_up, introduce, open_led, start};
+use crate::groups::node::{configure, messages, send};
 
 async fn join(node: &Node) -> Result<Arc<Group>, OpenError> {
     node.groups.open(GROUP, MachineKind::Queue, &NODES, None, Origin::Joins).await

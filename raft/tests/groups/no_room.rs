@@ -19,11 +19,11 @@ use raft::store::MemoryStore;
 use raft::types::GroupId;
 use raft::wal::{GroupLog, LogSpace};
 
-use crate::cluster::{
+use crate::groups::cluster::{
     GROUP, NODES, Node, caught_up, introduce, open, open_led, start, start_in, stop,
 };
-use crate::node::{TICK, TIMEOUT, configure, options, send};
-use crate::simulated;
+use crate::groups::node::{TICK, TIMEOUT, configure, options, send};
+use crate::groups::simulated;
 
 const OTHER: GroupId = GroupId(6);
 /// What fills the log several times over.

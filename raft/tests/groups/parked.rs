@@ -10,7 +10,7 @@ use raft::group::LastEntry;
 use raft::store::MemoryStore;
 use raft::types::Millis;
 
-use crate::node::{TIMEOUT, configure, open, options, propose, start_in};
+use crate::groups::node::{TIMEOUT, configure, open, options, propose, start_in};
 
 const BEGIN_MS: u64 = 1_000_000;
 const DELAY_MS: u64 = 900_000;

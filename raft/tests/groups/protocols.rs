@@ -8,10 +8,10 @@ use raft::peers::Peers;
 use raft::peers::pb::{self, frame::Body};
 use raft::store::MemoryStore;
 
-use crate::cluster::{GROUP, NODES, Node, start_in};
-use crate::node::{TIMEOUT, options, until};
-use crate::proxy::Proxy;
-use crate::simulated;
+use crate::groups::cluster::{GROUP, NODES, Node, start_in};
+use crate::groups::node::{TIMEOUT, options, until};
+use crate::groups::proxy::Proxy;
+use crate::groups::simulated;
 
 fn env(level: Level) -> Env {
     let env = simulated::env();

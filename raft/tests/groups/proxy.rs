@@ -11,7 +11,7 @@ use tokio::io::{
 };
 use tokio::sync::watch;
 
-use crate::simulated;
+use crate::groups::simulated;
 
 /// Passes bytes on to a node. Counts them, and those that come back.
 pub(crate) struct Proxy {

@@ -17,10 +17,10 @@ use raft::store::{BlobOptions, MemoryStore};
 use raft::types::GroupId;
 use raft::wal::WalOptions;
 
-use crate::cluster::{
+use crate::groups::cluster::{
     GROUP, NODES, Node, caught_up, introduce, open, open_led, start, start_with, stop,
 };
-use crate::node::{TICK, TIMEOUT, configure, messages, options, send};
+use crate::groups::node::{TICK, TIMEOUT, configure, messages, options, send};
 
 const OTHER: GroupId = GroupId(6);
 
@@ -213,8 +213,8 @@ async fn a_panic_while_a_checkpoint_is_written_or_the_state_is_read_concerns_one
     let wal = WalOptions { segment_bytes: 1 << 20, ..options().wal };
     let options = GroupsOptions { blobs, wal, ..options() };
     let node = start_with(NODES[0], dir.path(), Arc::new(MemoryStore::default()), options).await;
-    let written = crate::node::open(&node.groups, 1).await;
-    let read = crate::node::open(&node.groups, 2).await;
+    let written = crate::groups::node::open(&node.groups, 1).await;
+    let read = crate::groups::node::open(&node.groups, 2).await;
     for group in [&written, &read] {
         configure(group).await;
         send(group, 100).await;
@@ -233,5 +233,5 @@ async fn a_panic_while_a_checkpoint_is_written_or_the_state_is_read_concerns_one
     let reasons: Vec<String> = reasons.collect();
     assert!(reasons[0].contains("a group's name is short"), "{reasons:?}");
     assert!(reasons[1].contains("a reader panics"), "{reasons:?}");
-    assert!(crate::node::open(&node.groups, 3).await.leadership().leads);
+    assert!(crate::groups::node::open(&node.groups, 3).await.leadership().leads);
 }

@@ -7,10 +7,10 @@ use std::time::Duration;
 use raft::group::Group;
 use raft::store::MemoryStore;
 
-use crate::cluster::{NODES, Node, introduce, open, start, start_in, stop};
-use crate::node::{TIMEOUT, configure, options, send, until};
-use crate::proxy::Proxy;
-use crate::simulated::{self, SlowWorkers};
+use crate::groups::cluster::{NODES, Node, introduce, open, start, start_in, stop};
+use crate::groups::node::{TIMEOUT, configure, options, send, until};
+use crate::groups::proxy::Proxy;
+use crate::groups::simulated::{self, SlowWorkers};
 
 fn leader(groups: &[Arc<Group>]) -> Option<&Arc<Group>> {
     groups.iter().find(|group| group.leads_with_lease())

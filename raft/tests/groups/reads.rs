@@ -15,8 +15,8 @@ use raft::store::{BlobOptions, MemoryStore};
 use raft::types::{GroupId, LogIndex};
 use raft::wal::{Wal, WalOptions};
 
-use crate::gate::{Gate, GatedDisk};
-use crate::node::{TIMEOUT, configure, open, options, propose, send, start_in, until};
+use crate::groups::gate::{Gate, GatedDisk};
+use crate::groups::node::{TIMEOUT, configure, open, options, propose, send, start_in, until};
 
 /// Every payload of a checkpoint goes into a file, and leaves memory.
 fn all_in_files() -> GroupsOptions {

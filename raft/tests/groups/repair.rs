@@ -13,8 +13,10 @@ use raft::peers::pb;
 use raft::store::{BlobOptions, MemoryStore};
 use tempfile::TempDir;
 
-use crate::cluster::{GROUP, NODES, Node, caught_up, introduce, open, open_led, start_with};
-use crate::node::{configure, options, propose, until};
+use crate::groups::cluster::{
+    GROUP, NODES, Node, caught_up, introduce, open, open_led, start_with,
+};
+use crate::groups::node::{configure, options, propose, until};
 
 const MESSAGES: u64 = 8;
 const LIST_BYTES: usize = 26 * MESSAGES as usize;

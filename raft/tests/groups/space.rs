@@ -5,8 +5,8 @@ use std::sync::Arc;
 use raft::group::{COMMAND_BYTES_MAX, ProposeError};
 use raft::store::MemoryStore;
 
-use crate::node::{configure, messages, open, send, start};
-use crate::store::Scripted;
+use crate::groups::node::{configure, messages, open, send, start};
+use crate::groups::store::Scripted;
 
 #[tokio::test]
 async fn a_command_that_no_peer_could_take_stays_out_of_the_log() {

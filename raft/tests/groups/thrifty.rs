@@ -7,9 +7,9 @@ use futures::future::join_all;
 use raft::group::Group;
 use raft::store::MemoryStore;
 
-use crate::cluster::{NODES, caught_up, introduce, open, start, stop};
-use crate::node::{TIMEOUT, configure, send};
-use crate::quiet::make_lead;
+use crate::groups::cluster::{NODES, caught_up, introduce, open, start, stop};
+use crate::groups::node::{TIMEOUT, configure, send};
+use crate::groups::quiet::make_lead;
 
 const BATCHES: u64 = 50;
 /// A gap between batches that is too long for a group to count as busy.

@@ -7,7 +7,7 @@ use raft::store::MemoryStore;
 use raft::types::GroupId;
 use tokio_util::sync::CancellationToken;
 
-use crate::node::{configure, open, send, start, until};
+use crate::groups::node::{configure, open, send, start, until};
 
 /// The open and the closed groups of the next look.
 fn look(updates: &mut Updates, groups: &Groups) -> (Vec<u64>, Vec<u64>) {

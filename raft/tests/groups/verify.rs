@@ -7,8 +7,8 @@ use std::time::Duration;
 use raft::group::{Group, Pass};
 use raft::store::MemoryStore;
 
-use crate::cluster::{NODES, Node, caught_up, introduce, open_led, start};
-use crate::node::{TIMEOUT, configure, send};
+use crate::groups::cluster::{NODES, Node, caught_up, introduce, open_led, start};
+use crate::groups::node::{TIMEOUT, configure, send};
 
 /// Of at most four slices: a replica whose disk is slow leaves out the fifth that waits.
 const MESSAGES: u64 = 90;

@@ -11,9 +11,9 @@ use raft::machine::Wake;
 use raft::store::MemoryStore;
 use raft::types::GroupId;
 
-use crate::cluster::{self, GROUP, NODES};
-use crate::node::{TIMEOUT, configure, open, propose, send, start, until};
-use crate::quiet::make_lead;
+use crate::groups::cluster::{self, GROUP, NODES};
+use crate::groups::node::{TIMEOUT, configure, open, propose, send, start, until};
+use crate::groups::quiet::make_lead;
 
 async fn next(listener: &mut Listener) -> Vec<GroupId> {
     let next = tokio::time::timeout(TIMEOUT, listener.next()).await;

@@ -11,10 +11,10 @@ use raft::machine::{Delta, Machine, MachineKind, Row};
 use raft::store::{BlobOptions, BlobStore, MemoryStore, Store};
 use raft::types::GroupId;
 
-use crate::SEEDS;
-use crate::queue_history::History;
-use crate::random::Random;
-use crate::rows::{counted_bytes, told};
+use crate::machine_random::SEEDS;
+use crate::machine_random::queue_history::History;
+use crate::machine_random::random::Random;
+use crate::machine_random::rows::{counted_bytes, told};
 
 const GROUP: GroupId = GroupId(7);
 /// So small that chunks and files come and go all the time.

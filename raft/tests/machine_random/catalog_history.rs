@@ -16,7 +16,7 @@ use raft::command::cluster::{
 };
 use raft::command::move_tasks::{CancelMoveTask, MovePart, ReportMoveTask, StartMoveTask};
 
-use crate::random::Random;
+use crate::machine_random::random::Random;
 
 pub(crate) struct History {
     random: Random,

@@ -11,7 +11,7 @@ use raft::machine::catalog::Catalog;
 use raft::machine::{Machine, MachineKind};
 use serde_json::Value;
 
-use crate::{SEEDS, catalog_history};
+use crate::machine_random::{SEEDS, catalog_history};
 
 /// The labels of a queue's permissions, in the order in which they were granted.
 type Labels = BTreeMap<ResourceKey, Vec<String>>;

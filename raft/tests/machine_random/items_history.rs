@@ -9,7 +9,7 @@ use raft::command::{Batch, set_level};
 use raft::feature_level::Level;
 use raft::machine::Reply;
 
-use crate::random::Random;
+use crate::machine_random::random::Random;
 
 /// What is sent to items, which goes by what they answered.
 pub(crate) struct History {

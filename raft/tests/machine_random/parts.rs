@@ -8,8 +8,10 @@ use raft::command::Batch;
 use raft::machine::Reply;
 use raft::machine::{Delta, Machine, MachineKind, Row};
 
-use crate::random::Random;
-use crate::{SEEDS, catalog_history, items_history, queue_history, shard_history, topic_history};
+use crate::machine_random::random::Random;
+use crate::machine_random::{
+    SEEDS, catalog_history, items_history, queue_history, shard_history, topic_history,
+};
 
 /// The latest word on each key.
 #[derive(Default)]

@@ -11,8 +11,10 @@ use raft::command::queue::{QueueCommand, QueueOp, SetLevel};
 use raft::machine::Reply;
 use raft::machine::{Delta, Machine, MachineKind, RowValue};
 
-use crate::random::Random;
-use crate::{SEEDS, catalog_history, items_history, queue_history, shard_history, topic_history};
+use crate::machine_random::random::Random;
+use crate::machine_random::{
+    SEEDS, catalog_history, items_history, queue_history, shard_history, topic_history,
+};
 
 type Rows = BTreeMap<Bytes, Bytes>;
 

@@ -8,7 +8,7 @@ use raft::command::shard::{
 use raft::command::{Batch, set_level};
 use raft::feature_level::Level;
 
-use crate::random::Random;
+use crate::machine_random::random::Random;
 
 /// What is sent to a shard.
 pub(crate) struct History {

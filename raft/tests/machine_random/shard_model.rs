@@ -17,9 +17,9 @@ use raft::machine::{FromFiles, Machine, MachineKind};
 use raft::store::{BlobOptions, BlobStore, MemoryStore, Store};
 use raft::types::{GroupId, Millis};
 
-use crate::SEEDS;
-use crate::random::Random;
-use crate::shard_history::History;
+use crate::machine_random::SEEDS;
+use crate::machine_random::random::Random;
+use crate::machine_random::shard_history::History;
 
 const GROUP: GroupId = GroupId(7);
 /// For how long an answer is remembered after the last attempt at its call, and how old it must be

@@ -7,9 +7,9 @@ use std::collections::{BTreeMap, VecDeque};
 use raft::command::queue::{QueueAnswer, QueueOp, Receipt, Receive, Send, SendEntry};
 use raft::machine::Machine;
 
-use crate::SEEDS;
-use crate::random::Random;
-use crate::rules::{apply, delete, new_queue};
+use crate::machine_random::SEEDS;
+use crate::machine_random::random::Random;
+use crate::machine_random::rules::{apply, delete, new_queue};
 
 struct Shop {
     machine: Machine,

@@ -22,8 +22,8 @@ use raft::machine::{FromFiles, Machine, MachineKind, Reply, Row, Skip};
 use raft::store::{BlobOptions, BlobStore, MemoryStore};
 use raft::types::{GroupId, Millis};
 
-use crate::random::Random;
-use crate::{shard_history, topic_history};
+use crate::machine_random::random::Random;
+use crate::machine_random::{shard_history, topic_history};
 
 const GROUP: GroupId = GroupId(7);
 

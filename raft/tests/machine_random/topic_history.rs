@@ -11,7 +11,7 @@ use raft::command::{Batch, set_level};
 use raft::feature_level::Level;
 use raft::machine::Reply;
 
-use crate::random::Random;
+use crate::machine_random::random::Random;
 
 /// What is sent to a topic, which goes by what it answered.
 pub(crate) struct History {

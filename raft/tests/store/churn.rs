@@ -1,8 +1,7 @@
 //! A thousand groups whose states grow and shrink, written by many callers at once: none of them
 //! ever stands still.
 //!
-//! `MILLRACE_CHURN_SECONDS=600 cargo test --release -p raft --test store churn -- --nocapture` does
-//! it for ten minutes.
+//! With `MILLRACE_CHURN_SECONDS=600`, it goes on for ten minutes.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering};

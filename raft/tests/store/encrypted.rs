@@ -6,7 +6,7 @@ use super::cut_short::{end_at_each_operation, open_on};
 use super::damage::{damaged, three_commits};
 use super::disk::CrashDisk;
 use super::*;
-use crate::cipher::new_cipher;
+use crate::common::cipher::new_cipher;
 
 const GROUP: GroupId = GroupId(1);
 

@@ -17,7 +17,7 @@ fn a_large_delta_takes_little_memory() {
     }
     let dir = tempfile::tempdir().unwrap();
     let child = Command::new(std::env::current_exe().unwrap())
-        .args(["--exact", "memory::a_large_delta_takes_little_memory", "--nocapture"])
+        .args(["--exact", "store::memory::a_large_delta_takes_little_memory", "--nocapture"])
         .env(CHILD_DIRECTORY, dir.path())
         .output()
         .unwrap();

@@ -4,7 +4,7 @@ use raft::env::encryption::Cipher;
 use raft::wal::WalError;
 
 use super::*;
-use crate::cipher::new_cipher;
+use crate::common::cipher::new_cipher;
 
 #[test]
 fn an_encrypted_log_survives_crashes_and_failed_syncs() {

@@ -9,7 +9,7 @@ use raft::wal::{LogSpace, WalOptions};
 
 use super::disk::{CrashDisk, Plan};
 use super::hand::Process;
-use crate::support::Dice;
+use crate::wal_crash::support::Dice;
 
 const SEGMENT: usize = WalOptions::SEGMENT_BYTES_MIN as usize;
 const FILLED: GroupId = GroupId(1);

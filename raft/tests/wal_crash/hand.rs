@@ -8,7 +8,7 @@ use raft::env::{Env, Waker, Workers};
 use raft::wal::{Wal, WalError};
 
 use super::disk::CrashDisk;
-use crate::support::small;
+use crate::wal_crash::support::small;
 
 type Step = Box<dyn FnMut() + Send>;
 

@@ -17,7 +17,7 @@ use raft::group::types::TypeConfig;
 use raft::types::NodeId;
 use raft::wal::GroupLog;
 
-use crate::applied::Applied;
+use crate::wal_crash::applied::Applied;
 
 /// Opens the replica and ends it. Its state is the checkpoint that the purge was done behind.
 /// Returns the last entry that it applied.

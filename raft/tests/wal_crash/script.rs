@@ -14,7 +14,7 @@ use raft::group::types::{Payload, log_id};
 use raft::types::{GroupId, LogIndex};
 use raft::wal::{Done, Wal};
 
-use crate::support::Dice;
+use crate::wal_crash::support::Dice;
 
 pub(crate) const GROUPS: u64 = 4;
 

@@ -13,9 +13,9 @@ use tempfile::TempDir;
 use tonic::Code;
 
 use super::{GROUP, NODES, Node, introduce, open, open_led, start_with, stop};
-use crate::node::{configure, options, propose, send, until};
-use crate::proxy::Proxy;
-use crate::quiet::make_lead;
+use crate::groups::node::{configure, options, propose, send, until};
+use crate::groups::proxy::Proxy;
+use crate::groups::quiet::make_lead;
 
 const MESSAGE_BYTES: u64 = 20_000;
 const HELD_BYTES: u64 = 55 * MESSAGE_BYTES;

@@ -12,8 +12,8 @@ use raft::wal::WalOptions;
 use super::{
     GROUP, NODES, Node, caught_up, fill, introduce, open, open_led, start, start_with, stop,
 };
-use crate::node::{TICK, TIMEOUT, configure, options, send};
-use crate::proxy::Proxy;
+use crate::groups::node::{TICK, TIMEOUT, configure, options, send};
+use crate::groups::proxy::Proxy;
 
 #[tokio::test(start_paused = true)]
 async fn a_follower_gets_its_state_back_after_its_loss_and_after_a_long_absence() {

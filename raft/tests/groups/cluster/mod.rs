@@ -15,9 +15,9 @@ use raft::store::Store;
 use raft::types::{GroupId, NodeId};
 use tokio_util::sync::{CancellationToken, DropGuard};
 
-use crate::node::{TIMEOUT, messages, options, send};
-use crate::quiet::make_lead;
-use crate::simulated;
+use crate::groups::node::{TIMEOUT, messages, options, send};
+use crate::groups::quiet::make_lead;
+use crate::groups::simulated;
 
 mod catch_up;
 mod followers;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use raft::store::MemoryStore;
 
 use super::{NODES, introduce, open_led, start};
-use crate::node::{TIMEOUT, configure, until};
+use crate::groups::node::{TIMEOUT, configure, until};
 
 #[tokio::test(start_paused = true)]
 async fn a_leader_that_waits_to_be_parked_does_not_seem_to_lack_a_majority() {

@@ -10,8 +10,8 @@ use raft::store::MemoryStore;
 use raft::types::GroupId;
 
 use super::{NODES, caught_up, introduce, open_led, start};
-use crate::node::{TIMEOUT, configure, send, until};
-use crate::proxy::Proxy;
+use crate::groups::node::{TIMEOUT, configure, send, until};
+use crate::groups::proxy::Proxy;
 
 const ENTRY_BYTES: usize = 9 << 20;
 /// The entry takes 4.7 s, and an empty append may take 3 s.

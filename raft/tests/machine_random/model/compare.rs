@@ -6,8 +6,8 @@ use raft::machine::{Machine, Reply};
 use raft::types::Millis;
 
 use super::{Item, Model, Told};
-use crate::blobs::Checkpoints;
-use crate::queue_history::History;
+use crate::machine_random::blobs::Checkpoints;
+use crate::machine_random::queue_history::History;
 
 pub(super) fn told(reply: &Reply) -> Told {
     let answer = reply.message::<QueueReply>().and_then(|reply| reply.answer.as_ref());

@@ -7,9 +7,9 @@ use bytes::Bytes;
 use raft::command::queue::{Configure, Outcome, QueueOp, SetLevel};
 use raft::machine::{Machine, MachineKind};
 
-use crate::SEEDS;
-use crate::queue_history::History;
-use crate::rules::apply;
+use crate::machine_random::SEEDS;
+use crate::machine_random::queue_history::History;
+use crate::machine_random::rules::apply;
 
 mod compare;
 mod perform;

@@ -9,7 +9,7 @@ use raft::command::queue::{
 };
 use raft::machine::Reply;
 
-use crate::random::Random;
+use crate::machine_random::random::Random;
 
 mod ops;
 mod travel;

@@ -14,7 +14,7 @@ use parking_lot::{Mutex, MutexGuard};
 use raft::env::encryption::Cipher;
 use raft::env::{Disk, DiskFile};
 
-use crate::support::Dice;
+use crate::wal_crash::support::Dice;
 
 mod file;
 

@@ -18,7 +18,7 @@ use crate::base::row::{DeferredRows, Delta, number_in_key};
 
 pub(crate) use super::index::Key;
 
-/// The approximate overhead of an entry in the ring and the index (`examples/window_memory.rs`).
+/// The approximate overhead of an entry in the ring and the index (`benches/window_memory.rs`).
 const ENTRY_BYTES: u64 = 120;
 
 /// A value in a window.

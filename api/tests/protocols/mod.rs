@@ -1,7 +1,5 @@
 //! One service in all protocols, from the bytes of a request to those of its reply.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 mod notes;
 
 use api::error::ApiError;

@@ -1,6 +1,6 @@
 //! What writing checkpoints costs in memory and time.
 //!
-//!     cargo run --release -p raft --example store_memory -- [rows] [bytes of a row] [KiB of a delta]
+//!     cargo bench -p raft --bench store_memory -- [rows] [bytes of a row] [KiB of a delta]
 //!
 //! Prints for each phase the rows written a second, the resident memory after it and its peak
 //! within it. The rows' bodies are shared, so that next to none of that is the deltas' own.
@@ -23,7 +23,10 @@ const GROUP: GroupId = GroupId(1);
 const TABLE: u8 = 0x21;
 
 fn main() {
-    let mut arguments = std::env::args().skip(1).map(|text| text.parse().expect("a number"));
+    let mut arguments = std::env::args()
+        .skip(1)
+        .filter(|word| word != "--bench")
+        .map(|text| text.parse().expect("a number"));
     let rows: u64 = arguments.next().unwrap_or(500_000);
     let row_bytes: u64 = arguments.next().unwrap_or(1024);
     let delta_rows = (arguments.next().unwrap_or(256 << 10) << 10) / row_bytes;

@@ -2,7 +2,7 @@
 //! it is told) in 16 groups, each waiting for its append before the next. Run it in release:
 //!
 //! ```text
-//! cargo run --release -p raft-wal --example wal_bench -- [directory] [seconds] [writers]
+//! cargo bench -p raft-wal --bench wal_bench -- [directory] [seconds] [writers]
 //! ```
 
 use std::path::PathBuf;
@@ -24,7 +24,7 @@ const PURGE_EVERY: u64 = 10_000;
 const SECONDS_MAX: u64 = 60;
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
-    let mut args = std::env::args().skip(1);
+    let mut args = std::env::args().skip(1).filter(|word| word != "--bench");
     let directory = args.next().map_or_else(
         || std::env::temp_dir().join(format!("wal-bench-{}", std::process::id())),
         PathBuf::from,

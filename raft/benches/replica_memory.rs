@@ -1,7 +1,7 @@
 //! What an open replica costs in memory: idle, and after it was used for as long as it takes until
 //! everything that openraft preallocates has been written once.
 //!
-//!     cargo run --release -p raft --example replica_memory [REPLICAS] [COMMANDS OF EACH]
+//!     cargo bench -p raft --bench replica_memory -- [REPLICAS] [COMMANDS OF EACH]
 
 use std::collections::BTreeSet;
 use std::fs;

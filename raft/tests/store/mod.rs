@@ -1,8 +1,6 @@
 //! Checkpoints: both stores behave alike, damage is noticed, and what was acknowledged survives
 //! SIGKILL.
 
-#![allow(clippy::unwrap_used)]
-
 use std::io::{BufRead, BufReader, Write};
 use std::path::Path;
 use std::process::{Command, Stdio};
@@ -20,8 +18,7 @@ use raft::types::GroupId;
 mod backlog;
 mod blobs;
 mod churn;
-#[path = "../common/cipher.rs"]
-mod cipher;
+use crate::common::cipher;
 mod cut_short;
 mod damage;
 mod disk;
@@ -208,7 +205,7 @@ fn acknowledged_checkpoints_survive_sigkill() {
     let mut next = 0;
     for kills in 1..=6 {
         let mut child = Command::new(std::env::current_exe().unwrap())
-            .args(["--exact", "acknowledged_checkpoints_survive_sigkill"])
+            .args(["--exact", "store::acknowledged_checkpoints_survive_sigkill"])
             .arg("--nocapture")
             .env(CHILD_DIRECTORY, dir.path())
             .env(CHILD_START, next.to_string())

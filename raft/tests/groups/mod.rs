@@ -1,12 +1,9 @@
 //! Groups as a node runs them, most of them with this node as their only member.
 
-#![allow(clippy::unwrap_used)]
-
 mod ahead;
+#[cfg(debug_assertions)]
 mod aside;
 mod cache;
-#[path = "../common/cipher.rs"]
-mod cipher;
 mod cluster;
 mod elections;
 mod epochs;

@@ -1,6 +1,6 @@
 //! How fast a queue partition applies commands, and what a backlog costs in memory.
 //!
-//!     cargo run --release -p raft-machine --example machine_speed
+//!     cargo bench -p raft-machine --bench machine_speed
 //!
 //! Bounded: a million small messages, about a gigabyte, well under a minute. It measures the state
 //! machine alone, on one thread, with the decoding of commands.

@@ -1,7 +1,7 @@
 //! What an answered call costs that a queue partition remembers, and how long the longest batch
 //! takes while millions of them come and go.
 //!
-//!     cargo run --release -p raft-machine --example window_memory
+//!     cargo bench -p raft-machine --bench window_memory
 
 use std::fs;
 use std::time::{Duration, Instant};

@@ -6,8 +6,6 @@
 //! digits. Of a stream of events, only the head of the reply does. `UPDATE_TRANSCRIPTS=1 cargo test
 //! -p api` writes what is answered now: review the difference before it is committed.
 
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
-
 mod serve;
 
 use std::fmt::Write;

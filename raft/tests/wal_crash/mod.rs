@@ -4,8 +4,6 @@
 //! and ends there: by `kill -9`, by a loss of power, or because the sync failed. Whatever is left
 //! must open, must have all that was acknowledged, and must be what openraft can start on.
 
-#![allow(clippy::unwrap_used)]
-
 use std::sync::Arc;
 
 use bytes::Bytes;
@@ -14,10 +12,7 @@ use raft::group::entry::decode_log_id;
 use raft::types::{GroupId, LogIndex};
 use raft::wal::Wal;
 
-#[path = "../common/applied.rs"]
-mod applied;
-#[path = "../common/cipher.rs"]
-mod cipher;
+use crate::common::applied;
 #[path = "../../wal/tests/wal/support.rs"]
 #[allow(dead_code, reason = "shared with the tests of raft-wal")]
 mod support;
@@ -33,7 +28,7 @@ use disk::{CrashDisk, Plan};
 use hand::Process;
 use script::{GROUPS, Script, State, id_of, state};
 
-use crate::support::Dice;
+use crate::wal_crash::support::Dice;
 
 const ROUNDS: usize = 25;
 /// Of so many crashes, one has openraft started on what is left.
