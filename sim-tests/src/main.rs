@@ -4,6 +4,7 @@ use std::process::ExitCode;
 
 use clap::Parser;
 use sim_tests::run::{panics, worker};
+use sim_tests::search::trust;
 
 mod options;
 mod tasks;
@@ -16,6 +17,8 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> anyhow::Result<ExitCode> {
     let options = Options::parse();
+    // Without the hooks for tests, a seed would give another run.
+    anyhow::ensure!(raft::planted::AVAILABLE, "build with `--profile sim`, not with `--release`");
     if let Ok(filter) = std::env::var("SIM_LOG") {
         tracing_subscriber::fmt().with_env_filter(filter).without_time().init();
     }
@@ -27,6 +30,7 @@ fn main() -> anyhow::Result<ExitCode> {
     let is_well = match options.what()? {
         What::Seeds(exploration) => tasks::explore(&exploration)?,
         What::Regressions => tasks::regressions(&options)?,
+        What::Planted(bug) => trust::search(bug, options.jobs())?,
         What::One(scenario) if options.shrink => tasks::shrink(&options, &scenario)?,
         What::One(scenario) => tasks::play(&options, &scenario)?,
     };

@@ -7,9 +7,14 @@ use std::time::Duration;
 use anyhow::Context;
 use clap::Parser;
 use clap::builder::PossibleValuesParser;
+use raft::planted::Bug;
 use sim_tests::scenario::{Case, Cut, Scenario};
 use sim_tests::search::explore::Exploration;
+use sim_tests::search::trust;
 use sim_tests::services::WORKLOADS;
+
+/// The options that change a scenario.
+const SHAPING: [&str; 6] = ["recovery", "workload", "encryption", "only", "clients", "load"];
 
 /// Plays simulated clusters under faults, and checks what they do. Exits with 1 if a rule is
 /// broken.
@@ -28,6 +33,10 @@ pub(crate) struct Options {
     #[arg(long, group = "task")]
     pub(crate) regressions: bool,
 
+    /// Plants each bug in turn, and checks that seeds find it.
+    #[arg(long, group = "task", conflicts_with_all = SHAPING)]
+    planted: bool,
+
     /// Plays what standard input holds: see `sim_tests::search::pool`.
     #[arg(long, group = "task", hide = true)]
     pub(crate) worker: bool,
@@ -42,6 +51,14 @@ pub(crate) struct Options {
     /// Encrypts the disks in every seed, not only in every fourth. Also gives resources KMS keys.
     #[arg(long, conflicts_with_all = ["scenario", "regressions"])]
     pub(crate) encryption: bool,
+
+    /// With --seed, plants this bug. With --planted, searches only for this one.
+    #[arg(long, conflicts_with_all = ["seeds", "scenario", "regressions"])]
+    #[arg(conflicts_with_all = ["recovery", "workload", "encryption"])]
+    bug: Option<Bug>,
+    /// Plays the scenario of --bug without the bug.
+    #[arg(long, requires_all = ["bug", "seed"])]
+    clean: bool,
 
     /// Only these faults of the schedule, by number; without a number, none.
     #[arg(long, value_delimiter = ',', num_args = 0..)]
@@ -86,6 +103,8 @@ pub(crate) enum What {
     Seeds(Exploration),
     /// Those that once failed.
     Regressions,
+    /// The search for one planted bug, or for all.
+    Planted(Option<Bug>),
 }
 
 impl Options {
@@ -93,7 +112,9 @@ impl Options {
     pub(crate) fn what(&self) -> anyhow::Result<What> {
         if let Some(seed) = self.seed {
             let drawn = Scenario::draw(seed).with_encryption_if(self.encryption);
-            let scenario = if self.recovery {
+            let scenario = if let Some(bug) = self.bug {
+                Scenario { planted: (!self.clean).then_some(bug), ..trust::scenario(bug, seed) }
+            } else if self.recovery {
                 drawn.with_recovery()
             } else if let Some(name) = &self.workload {
                 drawn.with_workload(name)
@@ -115,7 +136,13 @@ impl Options {
                 encryption: self.encryption,
             }));
         }
-        anyhow::ensure!(self.regressions, "say --seed, --seeds, --scenario or --regressions");
+        if self.planted {
+            return Ok(What::Planted(self.bug));
+        }
+        anyhow::ensure!(
+            self.regressions,
+            "say --seed, --seeds, --scenario, --planted or --regressions"
+        );
         Ok(What::Regressions)
     }
 
@@ -140,9 +167,13 @@ impl Options {
             Some(name) => format!("{what} --workload {name}"),
             None => what,
         };
+        let bug = self.bug.map(|bug| format!(" --bug {bug:?}")).unwrap_or_default();
+        let clean = if self.clean { " --clean" } else { "" };
         let recovery = if self.recovery { " --recovery" } else { "" };
         let encryption = if self.encryption { " --encryption" } else { "" };
-        format!("cargo run --release -p sim-tests -- {what}{recovery}{encryption}{cut}")
+        format!(
+            "cargo run --profile sim -p sim-tests -- {what}{bug}{clean}{recovery}{encryption}{cut}"
+        )
     }
 }
 

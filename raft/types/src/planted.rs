@@ -214,6 +214,15 @@ pub const BUGS: &[Bug] = &[
     Bug::LiveObjectDeleted,
 ];
 
+impl std::str::FromStr for Bug {
+    type Err = String;
+
+    fn from_str(name: &str) -> Result<Bug, String> {
+        let bug = BUGS.iter().find(|bug| format!("{bug:?}") == name);
+        bug.copied().ok_or_else(|| format!("there is no bug {name}, only {BUGS:?}"))
+    }
+}
+
 /// Whether this build has the bugs. Without them, the functions below have no effect.
 pub const AVAILABLE: bool = cfg!(debug_assertions);
 

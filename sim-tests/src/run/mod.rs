@@ -73,6 +73,7 @@ pub fn run(scenario: Scenario) -> Outcome {
 /// Plays a scenario; `progress` shows how far it is.
 pub(crate) fn run_with(scenario: Scenario, progress: &Progress) -> Outcome {
     setup::align_task_ids();
+    raft::planted::plant(scenario.planted);
     let scenario = Arc::new(scenario);
     let timeline = Timeline::default();
     let watch = Watch::new(timeline.clone());
@@ -106,4 +107,20 @@ pub(crate) fn run_with(scenario: Scenario, progress: &Progress) -> Outcome {
     outcome.fingerprint = watch.fingerprint();
     outcome.simulated = progress.get();
     outcome
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::Cut;
+
+    /// `.ci/run` plays many more.
+    #[test]
+    fn a_short_run_with_a_fault_breaks_no_rule() {
+        let cut = Cut { load_s: Some(4), clients: Some(vec![0]), only: None };
+        let outcome = worker::play(Scenario::draw(2).with_workload("standard").cut(&cut));
+        let violations: Vec<_> = outcome.violations.iter().map(ToString::to_string).collect();
+        assert_eq!(violations, [""; 0]);
+        assert!(outcome.faults() > 0 && outcome.history.0.len() > 10, "nothing happened");
+    }
 }

@@ -69,6 +69,7 @@ impl Scenario {
             unsynced_may_survive: network.percent(50),
             encryption: seed % 4 == 3,
             kms_keys: false,
+            planted: None,
             clients,
             schedule: Vec::new(),
         };

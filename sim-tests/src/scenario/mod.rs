@@ -4,6 +4,7 @@
 
 use std::time::Duration;
 
+use raft::planted::Bug;
 use serde::{Deserialize, Serialize};
 
 use crate::faults::FAULTS;
@@ -100,6 +101,9 @@ pub struct Scenario {
     /// Whether queues, topics and streams have a KMS key.
     #[serde(default)]
     pub kms_keys: bool,
+    /// The deliberate bug that the nodes have.
+    #[serde(default, with = "text::bug", skip_serializing_if = "Option::is_none")]
+    pub planted: Option<Bug>,
     /// Hosts of clients, each of which runs one workload.
     pub clients: Vec<Client>,
     /// In their order.

@@ -40,6 +40,26 @@ pub(super) mod rng {
     }
 }
 
+/// A planted bug, by its name.
+pub(super) mod bug {
+    use raft::planted::Bug;
+    use serde::de::Error;
+    use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+    pub(in super::super) fn serialize<S: Serializer>(
+        bug: &Option<Bug>,
+        to: S,
+    ) -> Result<S::Ok, S::Error> {
+        bug.map(|bug| format!("{bug:?}")).serialize(to)
+    }
+
+    pub(in super::super) fn deserialize<'de, D: Deserializer<'de>>(
+        from: D,
+    ) -> Result<Option<Bug>, D::Error> {
+        String::deserialize(from)?.parse().map(Some).map_err(D::Error::custom)
+    }
+}
+
 /// A place in a list, by the name of what stands there.
 macro_rules! by_name {
     ($module:ident, $list:path, $what:literal) => {

@@ -86,7 +86,8 @@ impl fmt::Display for Summary {
         for seed in self.seeds() {
             let recovery = if self.recovery { " --recovery" } else { "" };
             let encryption = if self.encryption { " --encryption" } else { "" };
-            let mut repeat = format!("cargo run --release -p sim-tests --{recovery}{encryption}");
+            let mut repeat =
+                format!("cargo run --profile sim -p sim-tests --{recovery}{encryption}");
             repeat.extend(self.workload.iter().map(|name| format!(" --workload {name}")));
             write!(f, "\n    {repeat} --seed {seed}")?;
             let case = format!("sim-tests/regressions/seed-{seed}.toml");

@@ -5,8 +5,10 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use sim_tests::rng::Rng;
-use sim_tests::run::{Outcome, run};
+use sim_tests::run::Outcome;
 use sim_tests::scenario::Scenario;
+
+use crate::{in_own_process, play};
 
 /// The lease, as long again without an answer, the way to the successor (up to 0.9 s), an election,
 /// and the client's own retries, the first of which may take that way, too. A leader that is not
@@ -16,22 +18,18 @@ const LASTS: Duration = Duration::from_secs(8);
 
 #[test]
 fn a_leader_that_is_far_away_is_followed_by_another() {
-    // Unoptimised, one of them takes up to a minute.
-    let seeds = if cfg!(debug_assertions) { 1..=1 } else { 1..=3 };
-    for seed in seeds {
-        let scenario = far_away(seed);
-        let begin = scenario.schedule[0].at;
-        // A thread of its own, as every run has.
-        let played = std::thread::spawn(move || run(scenario));
-        let outcome = played.join().unwrap();
-        let violations = outcome.violations.iter().map(ToString::to_string);
-        assert_eq!(violations.collect::<Vec<_>>(), [""; 0], "seed {seed}");
-        let waits = waits(&outcome, begin);
-        assert!(!waits.is_empty(), "seed {seed}: nothing was sent");
-        for (queue, longest) in waits {
-            assert!(longest <= LIMIT, "seed {seed}: {queue} took nothing for {longest:?}");
+    in_own_process(|| {
+        for seed in 1..=3 {
+            let scenario = far_away(seed);
+            let begin = scenario.schedule[0].at;
+            let outcome = play(scenario);
+            let waits = waits(&outcome, begin);
+            assert!(!waits.is_empty(), "seed {seed}: nothing was sent");
+            for (queue, longest) in waits {
+                assert!(longest <= LIMIT, "seed {seed}: {queue} took nothing for {longest:?}");
+            }
         }
-    }
+    });
 }
 
 /// A run of one workload in which nothing else happens.

@@ -10,21 +10,23 @@ use std::time::Duration;
 use sim_tests::run::trace::traced;
 use sim_tests::scenario::{Case, Cut, Scenario};
 
+use crate::in_own_process;
+
 /// Their first faults are kills, a loss of power, cuts of the network, a clock that is off, a disk
 /// that fails to sync, and one that is lost.
 const SEEDS: [u64; 3] = [2, 3, 5];
 
 #[test]
 fn a_scenario_gives_the_same_trace_again() {
-    // Unoptimised, one of them takes a minute and more.
-    let seeds = if cfg!(debug_assertions) { 1 } else { SEEDS.len() };
-    for seed in SEEDS.into_iter().take(seeds) {
-        let scenario = short(seed);
-        let first = trace(&scenario);
-        assert!(first.len() > 1_000_000, "there is a trace");
-        same(seed, &first, &trace(&scenario));
-        same(seed, &first, &trace_in_another_process(&scenario));
-    }
+    in_own_process(|| {
+        for seed in SEEDS {
+            let scenario = short(seed);
+            let first = trace(&scenario);
+            assert!(first.len() > 1_000_000, "there is a trace");
+            same(seed, &first, &trace(&scenario));
+            same(seed, &first, &trace_in_another_process(&scenario));
+        }
+    });
 }
 
 /// It may end in the middle of its work: what counts is that it does so twice.
