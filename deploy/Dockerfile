@@ -12,11 +12,12 @@ WORKDIR /source
 COPY . .
 # Without debug information, but with the names of functions, so that a backtrace can be read.
 ENV CARGO_PROFILE_DIST_STRIP=debuginfo CARGO_INCREMENTAL=0
-# With `no`, the build takes half the time and runs no cluster. The binary is about a tenth slower.
-ARG PGO=yes
-RUN if [ "$PGO" = no ]; then cargo build --profile dist --locked -p node --bin millrace; \
-    else deploy/image/build target/dist/millrace; fi
-RUN deploy/image/rootfs target/dist/millrace /rootfs
+# `pgo` gives the fastest binary. `dist` builds in half the time and runs no cluster, and its binary
+# is about a tenth slower. `dev` builds soonest, but is unoptimised: it is for trying Millrace.
+ARG PROFILE=pgo
+RUN if [ "$PROFILE" = pgo ]; then deploy/image/build /millrace; \
+    else cargo build --profile "$PROFILE" --locked -p node && cp target/*/millrace /millrace; fi
+RUN deploy/image/rootfs /millrace /rootfs
 
 # The image of runners, with Python and AWS's runtime client:
 #

@@ -7,8 +7,9 @@
 name: millrace-dev
 services:
   millrace:
-    image: millrace:dev
-    build: {context: ../.., dockerfile: deploy/Dockerfile, args: {PGO: "no"}}
+    # Unoptimised, so that the first build is short. For load tests, use `PROFILE: dist`.
+    image: millrace:unoptimised
+    build: {context: ../.., dockerfile: deploy/Dockerfile, args: {PROFILE: dev}}
     environment:
       MILLRACE_EPHEMERAL: "true"
       MILLRACE_INIT: /etc/millrace/resources.toml
