@@ -10,8 +10,6 @@ pub use api_admin as admin;
 pub use api_analytics as analytics;
 pub use api_autoscaling as autoscaling;
 pub use api_cloudwatch as cloudwatch;
-#[cfg(feature = "counter")]
-pub use api_counter as counter;
 pub use api_dynamodb as dynamodb;
 pub use api_firehose as firehose;
 pub use api_glue as glue;

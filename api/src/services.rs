@@ -6,8 +6,6 @@
 use bytes::Bytes;
 use http::request::Parts;
 
-#[cfg(feature = "counter")]
-use crate::counter;
 use crate::protocol::{self, Entry, Framing, OperationSpec, Recognised, Rejected};
 use crate::{
     admin, analytics, autoscaling, cloudwatch, dynamodb, firehose, glue, iam, kinesis, kms, lambda,
@@ -49,9 +47,6 @@ pub enum Operation {
     Sts(sts::Operation),
     /// One of Millrace's own admin calls.
     Admin(admin::Operation),
-    /// An operation of a test-only service.
-    #[cfg(feature = "counter")]
-    Counter(counter::Operation),
 }
 
 impl protocol::Operation for Operation {
@@ -74,8 +69,6 @@ impl protocol::Operation for Operation {
             Operation::Logs(operation) => operation.spec(),
             Operation::Sts(operation) => operation.spec(),
             Operation::Admin(operation) => operation.spec(),
-            #[cfg(feature = "counter")]
-            Operation::Counter(operation) => operation.spec(),
         }
     }
 }
@@ -153,11 +146,6 @@ static SERVICES: &[Entry<Operation>] = &[
     Entry {
         service: cloudwatch::SERVICE,
         operation: |name| cloudwatch::Operation::named(name).map(Operation::CloudWatch),
-    },
-    #[cfg(feature = "counter")]
-    Entry {
-        service: counter::SERVICE,
-        operation: |name| counter::Operation::named(name).map(Operation::Counter),
     },
     Entry {
         service: kinesis::SERVICE,

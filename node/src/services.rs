@@ -49,8 +49,6 @@ static SERVICES: &[Entry] = &[
         Box::new(node_video::Video::new(backend, &config.video))
     }),
     (&[], |backend, config| Box::new(node_admin::Admin::new(backend, config.admin))),
-    #[cfg(feature = "counter")]
-    (&[], |_, _| Box::new(node_counter::Counters)),
 ];
 
 /// The metrics of `/metrics`.

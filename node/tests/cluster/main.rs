@@ -13,7 +13,6 @@ mod clocks;
 mod command_line;
 mod conformance;
 mod container;
-mod counter;
 mod dead_letters;
 mod dev;
 mod elastic;

@@ -16,9 +16,6 @@ use super::video::Video;
 use super::{Chunk, LoadError, StateMachine};
 use crate::command::catalog::{GroupRecord, ResourceKey, ResourceType};
 
-#[cfg(feature = "counter")]
-use super::counter::Counter;
-
 /// Rows of a state, keys and encoded values.
 type Rows<'a> = &'a mut dyn Iterator<Item = (Bytes, Bytes)>;
 
@@ -112,14 +109,6 @@ static KINDS: &[Kind] = &[
         new: || Box::new(Video::default()),
         load: |rows, chunks| Ok(Box::new(Video::load(rows, chunks)?)),
     },
-    #[cfg(feature = "counter")]
-    Kind {
-        number: MachineKind::Counter,
-        name: "counter",
-        resources: &[ResourceType::Counter],
-        new: || Box::new(Counter::new()),
-        load: |rows, _| Ok(Box::new(Counter::load(rows)?)),
-    },
 ];
 
 impl Kind {
@@ -149,9 +138,6 @@ pub enum MachineKind {
     Series = 7,
     /// A video stream.
     Video = 8,
-    /// A counter, which exists in tests only.
-    #[cfg(feature = "counter")]
-    Counter = 100,
 }
 
 impl MachineKind {

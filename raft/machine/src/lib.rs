@@ -20,8 +20,6 @@ use kind::Kind;
 mod base;
 pub mod catalog;
 pub mod command;
-#[cfg(feature = "counter")]
-mod counter;
 pub mod events;
 pub mod feature_level;
 pub mod items;

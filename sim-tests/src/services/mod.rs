@@ -12,7 +12,6 @@ use crate::rules::Violation;
 mod analytics;
 mod client;
 mod cloudwatch;
-mod counter;
 mod finding;
 mod firehose;
 mod iam;
@@ -71,7 +70,6 @@ pub const SERVICES: &[Service] = &[
     sns::SNS,
     kinesis::KINESIS,
     leases::DYNAMODB,
-    counter::COUNTER,
     recovered::RECOVERED,
     iam::IAM,
     s3::S3,

@@ -5,14 +5,6 @@ use sim_tests::scenario::{Cut, Scenario};
 use crate::{in_own_process, play};
 
 #[test]
-fn counters_count_each_addition_once_whatever_happens_to_nodes_disks_and_network() {
-    in_own_process(|| {
-        let additions = successes("counting", 1..7, "AddToCounter");
-        assert!(additions > 100, "only {additions} additions were made");
-    });
-}
-
-#[test]
 fn users_have_the_access_keys_that_were_acknowledged() {
     in_own_process(|| {
         let lists = successes("access_keys", 1..4, "ListAccessKeys");

@@ -8,8 +8,6 @@ use bytes::Bytes;
 pub mod buffer;
 pub mod catalog;
 pub mod cluster;
-#[cfg(feature = "counter")]
-pub mod counter;
 pub mod envelope;
 pub mod events;
 pub mod items;

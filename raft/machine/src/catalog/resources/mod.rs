@@ -40,8 +40,6 @@ pub(super) struct Resources {
     functions: functions::Functions,
     function_events: functions::Events,
     mappings: mappings::Mappings,
-    #[cfg(feature = "counter")]
-    counters: (),
 }
 
 impl Resources {

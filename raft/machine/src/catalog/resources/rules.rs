@@ -96,8 +96,6 @@ impl Resources {
             | ResourceType::ApplicationCode
             | ResourceType::FunctionCoordinators
             | ResourceType::LogGroup => &mut self.others,
-            #[cfg(feature = "counter")]
-            ResourceType::Counter => &mut self.counters,
         };
         (&mut self.records, rules)
     }

@@ -132,12 +132,11 @@ mod tests {
         assert_eq!(unnamed.into_op(), None);
     }
 
-    #[cfg(feature = "counter")]
     #[test]
     fn the_type_that_the_command_names_is_that_of_the_resource() {
-        let counter = ResourceType::Counter.into();
-        let mut command = CatalogCommand::new(Bytes::new(), delete(counter));
-        assert_eq!(command.clone().into_op(), Some(delete(counter)));
+        let topic = ResourceType::Topic.into();
+        let mut command = CatalogCommand::new(Bytes::new(), delete(topic));
+        assert_eq!(command.clone().into_op(), Some(delete(topic)));
         if let Some(CatalogOp::OfType(of_type)) = &mut command.op {
             of_type.resource_type = ResourceType::Queue.into();
         }

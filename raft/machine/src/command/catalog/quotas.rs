@@ -146,8 +146,6 @@ impl ResourceRecord {
             | ResourceType::Metrics
             | ResourceType::FunctionCoordinators
             | ResourceType::Signer => BTreeMap::new(),
-            #[cfg(feature = "counter")]
-            ResourceType::Counter => BTreeMap::new(),
         }
     }
 

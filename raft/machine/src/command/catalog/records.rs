@@ -116,9 +116,6 @@ pub enum ResourceType {
     ApplicationCode = 37,
     /// A video stream. It has one group.
     VideoStream = 38,
-    /// A counter, which exists in tests only.
-    #[cfg(feature = "counter")]
-    Counter = 100,
 }
 
 impl ResourceType {

@@ -82,9 +82,6 @@ pub(crate) const QUEUE_OPS: Tags = tags(
     &[(15, Level::NINE), (16, Level::TEN), (17, Level::FOURTEEN), (18, Level::FOURTEEN)],
 );
 
-/// The operations of a counter, which exists in tests only.
-const COUNTER_OPS: Tags = tags("command::counter::CounterOp", &[2..=2, 40..=40], &[]);
-
 /// The operations of a kind of machine.
 pub const fn ops(kind: MachineKind) -> &'static Tags {
     match kind {
@@ -96,8 +93,6 @@ pub const fn ops(kind: MachineKind) -> &'static Tags {
         MachineKind::Events => &EVENTS_OPS,
         MachineKind::Series => &SERIES_OPS,
         MachineKind::Video => &VIDEO_OPS,
-        #[cfg(feature = "counter")]
-        MachineKind::Counter => &COUNTER_OPS,
     }
 }
 
@@ -105,7 +100,7 @@ pub const fn ops(kind: MachineKind) -> &'static Tags {
 /// exists in tests only.
 pub(crate) const RESOURCE_TYPES: Tags = tags(
     "command::catalog::ResourceType",
-    &[0..=0, 100..=100],
+    &[0..=0],
     &[
         (1, Level::EIGHT),
         (2, Level::EIGHT),
@@ -234,9 +229,6 @@ const COMMANDS: &[Tags] = &[
     tags("command::queue::Acknowledge", &[1..=3], &[]),
     tags("command::set_level::SetLevel", &[1..=1], &[]),
     tags("command::set_level::SetLevelCommand", &[SET_LEVEL..=SET_LEVEL], &[]),
-    tags("command::counter::CounterCommand", &[1..=1], &[]),
-    tags("command::counter::Add", &[1..=1], &[]),
-    tags("command::counter::CounterReply", &[1..=1], &[]),
     tags("command::queue::Claim", &[], &[(1, Level::NINE)]),
     tags(
         "command::queue::ClaimEntry",
@@ -278,25 +270,16 @@ const COMMANDS: &[Tags] = &[
 
 /// Everything that has a level.
 pub fn all() -> impl Iterator<Item = &'static Tags> {
-    [
-        &QUEUE_OPS,
-        &TOPIC_OPS,
-        &ITEMS_OPS,
-        &SHARD_OPS,
-        &CATALOG_OPS,
-        &COUNTER_OPS,
-        &RESOURCE_TYPES,
-        &FRAMES,
-    ]
-    .into_iter()
-    .chain(COMMANDS)
-    .chain(TOPICS)
-    .chain(ITEMS)
-    .chain(EVENTS)
-    .chain(SERIES)
-    .chain(SHARDS)
-    .chain(VIDEO)
-    .chain(tier::TIER)
-    .chain(RECORDS)
-    .chain(PEERS)
+    [&QUEUE_OPS, &TOPIC_OPS, &ITEMS_OPS, &SHARD_OPS, &CATALOG_OPS, &RESOURCE_TYPES, &FRAMES]
+        .into_iter()
+        .chain(COMMANDS)
+        .chain(TOPICS)
+        .chain(ITEMS)
+        .chain(EVENTS)
+        .chain(SERIES)
+        .chain(SHARDS)
+        .chain(VIDEO)
+        .chain(tier::TIER)
+        .chain(RECORDS)
+        .chain(PEERS)
 }

@@ -46,5 +46,4 @@ pub(super) const RECORDS: &[Tags] = &[
     // Local to a node. Versions before level 17 ignore the field that has them.
     tags("machine::base::summary::ChunkSummary", &[1..=8], &[]),
     tags("machine::base::summary::Column", &[1..=4], &[]),
-    tags("machine::counter::StateRecord", &[1..=4], &[]),
 ];
