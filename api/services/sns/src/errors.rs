@@ -159,20 +159,6 @@ pub fn unsubscribe_needs_signature() -> ApiError {
     ApiError::new(&AUTHORIZATION_ERROR, message)
 }
 
-/// [`AUTHORIZATION_ERROR`]: a message has data that its topic may not have.
-pub fn denied_by_protection(topic: &str) -> ApiError {
-    let message = format!(
-        "The topic's data protection policy prohibits this message from being published to {topic}"
-    );
-    ApiError::new(&AUTHORIZATION_ERROR, message)
-}
-
-/// [`AUTHORIZATION_ERROR`]: the topic's data protection policy cannot be read.
-pub fn unreadable_protection(why: &ApiError) -> ApiError {
-    let message = format!("The topic takes no messages until its policy is replaced. {why}");
-    ApiError::new(&AUTHORIZATION_ERROR, message)
-}
-
 /// No subscription waits for this token.
 pub fn unknown_token() -> ApiError {
     invalid("Token")

@@ -8,7 +8,6 @@
 use api_wire::protocol::{Codec, Member, Service, operations};
 
 mod attribute_error;
-pub mod data_protection;
 pub mod delivery_policy;
 pub mod delivery_status;
 pub mod endpoint;

@@ -87,24 +87,11 @@ impl Published {
         texts.map_or(&self.body, |texts| texts.text(protocol))
     }
 
-    /// The total size of all bodies that subscribers may get.
-    pub fn text_bytes(&self) -> usize {
-        self.texts().iter().map(|text| text.len()).sum()
-    }
-
     /// All bodies that subscribers may get.
     pub(super) fn texts(&self) -> Vec<&Bytes> {
         match &self.structure {
             Some(texts) => texts.all().collect(),
             None => vec![&self.body],
-        }
-    }
-
-    /// Mutable references to all bodies that subscribers may get.
-    pub(super) fn texts_mut(&mut self) -> Vec<&mut Bytes> {
-        match &mut self.structure {
-            Some(texts) => texts.all_mut().collect(),
-            None => vec![&mut self.body],
         }
     }
 

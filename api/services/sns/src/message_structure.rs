@@ -56,10 +56,6 @@ impl ByProtocol {
         std::iter::once(&self.default).chain(self.others.values())
     }
 
-    /// Mutable references to all bodies.
-    pub(super) fn all_mut(&mut self) -> impl Iterator<Item = &mut Bytes> {
-        std::iter::once(&mut self.default).chain(self.others.values_mut())
-    }
 
     /// The body for a protocol.
     pub fn text(&self, protocol: Protocol) -> &Bytes {

@@ -43,7 +43,17 @@ pub(super) fn topic(arn: Option<String>, caller: &Caller) -> Result<TopicRef, Ap
     TopicRef::parse(arn.as_deref(), "TopicArn", caller)
 }
 
-/// The topic that `ResourceArn` names. Nothing else has tags or a data protection policy.
+/// Rejects a data protection policy, which would protect nothing here. An empty one means "no
+/// policy", and Terraform sends it to remove one.
+pub(super) fn reject_data_protection(policy: &str) -> Result<(), ApiError> {
+    if policy.is_empty() {
+        return Ok(());
+    }
+    let reason = "Millrace does not support message data protection";
+    Err(crate::errors::invalid_because("DataProtectionPolicy", reason))
+}
+
+/// The topic that `ResourceArn` names. Nothing else has tags.
 pub(super) fn resource(arn: Option<String>, caller: &Caller) -> Result<TopicRef, ApiError> {
     TopicRef::parse(arn.as_deref(), "ResourceArn", caller)
 }

@@ -42,10 +42,7 @@ impl Server {
             GetDataProtectionPolicy => {
                 let input: sns::get_data_protection_policy::Input = self.decode()?;
                 exists(&input.topic)?;
-                let policy = (input.topic.name.as_str() == "guarded").then(|| "{}".to_owned());
-                self.reply(&sns::get_data_protection_policy::Output {
-                    data_protection_policy: policy,
-                })
+                self.reply(&Done {})
             }
             GetSubscriptionAttributes => self.get_subscription_attributes(),
             GetTopicAttributes => self.get_topic_attributes(),

@@ -13,9 +13,9 @@ use super::schema::{LINKS, SCHEMA, items, members, trim};
 const HEADER: &str = "\
 # Made by `millrace export`. Load it with `millrace apply FILE`.
 # Left out: messages and other data; IAM, KMS keys, alarms, scaling groups, Glue and log groups;
-# streams' policies, consumers and shard metrics; topics' data protection policies, replays, SMS
-# and push settings; functions' versions, aliases, permissions and asynchronous settings;
-# video streams; and any other setting that the file has no key for.
+# streams' policies, consumers and shard metrics; topics' replays, SMS and push settings;
+# functions' versions, aliases, permissions and asynchronous settings; video streams;
+# and any other setting that the file has no key for.
 ";
 
 pub(super) async fn export(client: &mut Connection, scope: &Scope) -> anyhow::Result<String> {

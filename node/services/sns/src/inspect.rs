@@ -1,11 +1,9 @@
 //! The rules of delivery that the admin calls apply too.
 
-use api_sns::data_protection::Verdict;
 use api_sqs::message_attributes::MessageAttribute;
 use api_wire::arn::Arn;
 use bytes::Bytes;
 use node_core::access::{Keys, Mode, Requester};
-use node_core::routing::catalog::View;
 use node_core::sealing::Opener;
 use node_core::service::Backend;
 use node_sqs::view::Queue;
@@ -14,8 +12,6 @@ use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::command::topic::{MessageFields, Subscription};
 
 use crate::permissions::PRINCIPAL;
-use crate::protection::look;
-use crate::view::{Topic, TopicViewExt};
 use crate::workers::topics::attributes_of;
 
 /// Why a subscription cannot get messages, as far as the local catalog shows.
@@ -56,11 +52,9 @@ pub fn obstacle(backend: &Backend, topic_arn: &str, to: &Subscription) -> Option
     }
 }
 
-/// A stored message's body and attributes, as a subscriber in the account `reader` may see them.
+/// A stored message's body and attributes, decrypted.
 pub async fn open_archived(
-    topic: &View<Topic>,
     opener: &mut Opener<'_>,
-    reader: &str,
     mut body_and_fields: [Bytes; 2],
 ) -> (Result<Bytes, String>, Vec<MessageAttribute>) {
     for part in &mut body_and_fields {
@@ -70,22 +64,5 @@ pub async fn open_archived(
     }
     let [body, fields] = body_and_fields;
     let fields = MessageFields::decode(fields).unwrap_or_default();
-    match permitted(topic, reader, body).await {
-        Some(body) => (Ok(body), attributes_of(&fields.attributes).0),
-        None => (Err("the data protection policy denies the message".to_owned()), Vec::new()),
-    }
-}
-
-async fn permitted(topic: &View<Topic>, reader: &str, body: Bytes) -> Option<Bytes> {
-    let protection = topic.protection().ok()?;
-    let Some((protection, rules)) = protection.and_then(|p| Some((p, p.for_subscriber(reader)?)))
-    else {
-        return Some(body);
-    };
-    let judged = look(protection, body.len(), move |p| match p.judge(&rules, &body) {
-        Verdict::Unchanged => Some(body),
-        Verdict::Changed(text) => Some(text.into()),
-        Verdict::Denied => None,
-    });
-    judged.await.ok()?
+    (Ok(body), attributes_of(&fields.attributes).0)
 }

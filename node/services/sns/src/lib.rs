@@ -28,7 +28,6 @@ mod metrics;
 mod ops;
 mod permissions;
 mod phones;
-mod protection;
 mod signing;
 mod view;
 mod workers;

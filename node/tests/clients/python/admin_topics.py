@@ -226,12 +226,6 @@ def an_archive_is_peeked(cluster):
     equal(bodies(topic.peek(NextToken=topic.token)), ["later"])
     topic.rejects(ShardId="0")
     topic.needs_decrypt("sns:PeekMessages", "later")
-    topic.publish("write to ann@example.com", MessageGroupId="a")
-    data = ["arn:aws:dataprotection::aws:data-identifier/EmailAddress"]
-    rule = {"DataDirection": "Outbound", "Principal": ["*"], "DataIdentifier": data, "Operation": {"Deny": {}}}
-    protection = json.dumps({"Name": "n", "Version": "2021-06-01", "Statement": [rule]})
-    topic.sns.put_data_protection_policy(ResourceArn=topic.arn, DataProtectionPolicy=protection)
-    equal(bodies(topic.peek())[-2:], ["later", ""])
 
 
 @check

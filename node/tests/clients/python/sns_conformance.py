@@ -7,7 +7,7 @@ The URLs are the nodes of one cluster. Calls of one check go to different nodes 
 answers are those of AWS, as in `boto3_conformance.py`.
 """
 
-from checks.sns import fifo_topics, filters, protection, publishing, subscriptions, topics, undelivered  # noqa: F401
+from checks.sns import fifo_topics, filters, publishing, subscriptions, topics, undelivered  # noqa: F401
 from cluster import main
 from sns_cluster import Topics, needs_gateway
 

@@ -118,10 +118,11 @@ def _topics(at):
     yield invalid("AddPermission", text, ActionName=["Sing"], **permission)
     policy = {"AttributeName": "Policy", "AttributeValue": "{}"}
     yield invalid("SetTopicAttributes", "Policy Error: null", TopicArn=at.topic, **policy)
-    reason = "Statement DataDirection must be either Inbound or Outbound"
-    policy = json.dumps({"Statement": [{"DataDirection": "Up"}]})
+    reason = "Millrace does not support message data protection"
+    policy = json.dumps({"Statement": [{"DataDirection": "Inbound"}]})
     text = f"DataProtectionPolicy Reason: {reason}"
     yield invalid("PutDataProtectionPolicy", text, ResourceArn=at.topic, DataProtectionPolicy=policy)
+    yield invalid("CreateTopic", text, Name="protected", DataProtectionPolicy=policy)
 
 
 def _subscriptions(at):

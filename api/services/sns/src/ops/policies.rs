@@ -5,11 +5,11 @@ use api_wire::error::ApiError;
 use api_wire::protocol;
 use api_wire::sigv4::Caller;
 use api_wire::types::AccountId;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 
 use crate::errors::invalid;
 use crate::topic_arn::TopicRef;
-use crate::{data_protection, policy, wire};
+use crate::{policy, wire};
 
 /// `AddPermission`. It lets accounts do things with a topic, by a statement in the topic's policy.
 pub mod add_permission {
@@ -119,12 +119,10 @@ pub mod remove_permission {
 pub mod put_data_protection_policy {
     use super::*;
 
-    /// The policy to set on a topic.
+    /// A call with an empty policy. Any other policy is rejected.
     #[derive(Debug)]
     pub struct Input {
         pub topic: TopicRef,
-        /// The policy; an empty one removes the topic's.
-        pub policy: String,
     }
 
     #[derive(Debug, Deserialize)]
@@ -140,7 +138,8 @@ pub mod put_data_protection_policy {
         fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
             let topic = wire::resource(wire.resource_arn, caller)?;
             let policy = wire::required(wire.data_protection_policy, "dataProtectionPolicy")?;
-            Ok(Input { topic, policy: data_protection::check(policy)? })
+            wire::reject_data_protection(&policy)?;
+            Ok(Input { topic })
         }
 
         fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -157,12 +156,6 @@ pub mod get_data_protection_policy {
 
     pub use crate::list_tags_for_resource::Input;
 
-    /// The topic's policy.
-    #[derive(Debug, Serialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Output {
-        /// As it was set; absent if the topic has none.
-        #[serde(skip_serializing_if = "Option::is_none")]
-        pub data_protection_policy: Option<String>,
-    }
+    /// No topic has a policy.
+    pub type Output = crate::Done;
 }

@@ -8,7 +8,6 @@ use api_wire::protocol;
 use api_wire::sigv4::Caller;
 use serde::{Deserialize, Serialize};
 
-use crate::data_protection;
 use crate::page::Page;
 use crate::tags::{self, TagWire, Tags};
 use crate::topic_arn::{TopicRef, topic_arn};
@@ -25,8 +24,6 @@ pub mod create_topic {
     pub struct Input {
         pub name: TopicName,
         pub attributes: NewAttributes,
-        /// Its data protection policy.
-        pub data_protection_policy: Option<String>,
         /// Its tags, if the caller set any.
         pub tags: Option<Tags>,
     }
@@ -47,12 +44,11 @@ pub mod create_topic {
             let name = wire::required(wire.name, "name")?;
             let given = wire.attributes.unwrap_or_default();
             let fifo = topic_attributes::requests_fifo(&given);
-            let policy = wire.data_protection_policy.map(data_protection::check);
+            wire::reject_data_protection(&wire.data_protection_policy.unwrap_or_default())?;
             let tags = wire.tags.filter(|tags| !tags.is_empty());
             Ok(Input {
                 name: TopicName::of_new_topic(&name, fifo)?,
                 attributes: topic_attributes::of_new_topic(given, fifo, &caller.account)?,
-                data_protection_policy: policy.transpose()?.filter(|policy| !policy.is_empty()),
                 tags: tags.map(tags::check).transpose()?,
             })
         }

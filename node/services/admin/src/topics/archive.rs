@@ -47,7 +47,6 @@ pub(crate) async fn peek(context: &Context<'_>, peek: Peek) -> Result<Page, ApiE
 
     let mut page = Page { at_end, ..Page::default() };
     let mut opener = backend.sealer.opener(None, Some(&context.requester));
-    let reader = context.requester.account().unwrap_or(context.call.caller.account.as_str());
     for Archived { sequence, message, payload } in stored {
         let is_late = peek.end_time.is_some_and(|end| message.time >= end);
         if is_late || page.messages.len() >= peek.limit() {
@@ -58,8 +57,7 @@ pub(crate) async fn peek(context: &Context<'_>, peek: Peek) -> Result<Page, ApiE
         if is_named(&peek, &message) {
             let payload =
                 payload.map(|text| BASE64_STANDARD.decode(text).unwrap_or_default().into());
-            let (body, attributes) =
-                node_sns::open_archived(&topic, &mut opener, reader, payload).await;
+            let (body, attributes) = node_sns::open_archived(&mut opener, payload).await;
             page.messages.extend(matcher.select(message, body, &attributes));
         }
         tokio::task::consume_budget().await;

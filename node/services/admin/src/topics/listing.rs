@@ -46,9 +46,7 @@ pub(crate) async fn inspect_topic(
 ) -> Result<Topic, ApiError> {
     let topic = resources::topic(context, &input.arn).await?;
     let listing = page(context.backend, topic.clone(), input.next_token).await?;
-    let mut attributes = topic.record.attributes.clone();
-    // This policy has its own permission.
-    attributes.remove(api_sns::data_protection::ATTRIBUTE);
+    let attributes = topic.record.attributes.clone();
     Ok(Topic {
         has_archive: topic.settings.archive_ms.is_some(),
         attributes,

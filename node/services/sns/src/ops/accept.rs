@@ -1,9 +1,7 @@
 //! Publishes another service's messages to a standard topic.
 
-use api_sns::message::Published;
 use api_sns::policy::default_policy;
 use api_sns::topic_arn::TopicRef;
-use bytes::Bytes;
 use node_core::access::{Keys, Target};
 use node_core::meters::Tally;
 use node_core::service::Backend;
@@ -12,7 +10,6 @@ use node_sqs::accept::attributes;
 use prost::Message as _;
 use raft::command::topic::{Accept, MessageFields, PublishEntry, TopicOp};
 
-use super::protect;
 use crate::Sns;
 use crate::view::{Topic, TopicViewExt, topic_key};
 
@@ -36,29 +33,22 @@ pub(crate) async fn accept(
     let checked = backend.access.check(sender, "SNS:Publish", &target, &Keys::default());
     checked.map_err(|_| TransferError::Denied)?;
     let key = backend.sealer.key(topic.encryption.as_ref(), Some(sender)).await?;
-    let publisher = sender.identity.principal.user_id();
     let mut accept = Accept { origin: transfer.origin, ..Accept::default() };
     let mut sizes = Vec::new();
     for message in transfer.messages {
-        let published = plain(message.body.clone());
-        let admitted = match protect::admit(backend, &publisher, &topic, published).await {
-            Ok(admitted) if message.body.len() <= topic.settings.message_bytes_max => admitted,
-            Err(error) if error == api_wire::error::service_unavailable() => {
-                return Err(TransferError::Unavailable);
-            }
-            Ok(_) | Err(_) => continue,
-        };
-        protect::note(&publisher, &topic, None, admitted.audit.as_ref());
+        if message.body.len() > topic.settings.message_bytes_max {
+            continue;
+        }
         let fields = MessageFields {
             attributes: attributes(&transfer, message).encode_to_vec().into(),
             subject: transfer.subject.to_owned(),
             ..MessageFields::default()
         };
-        let body = admitted.message.body;
+        let body = &message.body;
         sizes.push(body.len() as u64);
         accept.numbers.push(message.number);
         accept.entries.push(PublishEntry {
-            body: key.as_ref().map_or_else(|| body.clone(), |key| key.seal(&body)),
+            body: key.as_ref().map_or_else(|| body.clone(), |key| key.seal(body)),
             fields: fields.encode_to_vec().into(),
             ..PublishEntry::default()
         });
@@ -69,16 +59,4 @@ pub(crate) async fn accept(
         sns.topics.published(&name, sizes);
     }
     Ok(transfer.messages.len() - accepted)
-}
-
-/// A message that has only a body.
-fn plain(body: Bytes) -> Published {
-    Published {
-        body,
-        structure: None,
-        subject: None,
-        attributes: Vec::new(),
-        deduplication_id: None,
-        message_group_id: None,
-    }
 }

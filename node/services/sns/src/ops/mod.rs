@@ -26,7 +26,6 @@ mod direct_message;
 mod items;
 mod list_subscriptions;
 mod platform;
-mod protect;
 mod publish;
 mod sms;
 mod subscribe;

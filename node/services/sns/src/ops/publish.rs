@@ -1,6 +1,5 @@
 //! Publishes messages to a topic, a platform endpoint or a phone.
 
-use api_sns::data_protection::Audit;
 use api_sns::errors;
 use api_sns::message::{Published, trace};
 use api_sns::publish::{self, Target};
@@ -18,7 +17,6 @@ use prost::Message;
 use raft::command::queue::{Attributes, MessageAttribute, SentEntry};
 use raft::command::topic::{MessageFields, Publish, PublishEntry, TopicAnswer, TopicOp};
 
-use super::protect::{self, Admitted};
 use super::{Context, Result, ask_topic, find_topic, platform, sms, unexpected_reply};
 use crate::view::TopicView;
 
@@ -45,14 +43,9 @@ pub(super) async fn publish(
         }
     };
     let message = input.message.prepare(&topic.settings)?;
-    let message = protect::admit(context.backend, publisher(context), &topic, message).await?;
     let mut published = add(context, &topic, vec![message]).await?;
     let published = published.pop().ok_or_else(error::internal_failure)?;
     Ok(publish::Output { message_id: published.id, sequence_number: published.sequence })
-}
-
-fn publisher<'a>(context: &'a Context<'_>) -> &'a str {
-    context.call.caller.account.as_str()
 }
 
 /// A message that is in the topic's log.
@@ -66,16 +59,15 @@ struct Added {
 async fn add(
     context: &Context<'_>,
     topic: &TopicView,
-    messages: Vec<Admitted>,
+    messages: Vec<Published>,
 ) -> Result<Vec<Added>> {
     let sealer = &context.backend.sealer;
     let key = sealer.key(topic.encryption.as_ref(), Some(&context.requester)).await;
     let key = key.map_err(|error| KEY_ERRORS.of(&error))?;
-    let sizes = Tally::of(messages.iter().map(|admitted| admitted.message.size() as u64));
+    let sizes = Tally::of(messages.iter().map(|message| message.size() as u64));
     let messages = messages.into_iter();
-    let (entries, audits): (Vec<PublishEntry>, Vec<Option<Audit>>) = messages
-        .map(|admitted| (entry(admitted.message, &context.call, key.as_deref()), admitted.audit))
-        .unzip();
+    let entries: Vec<PublishEntry> =
+        messages.map(|message| entry(message, &context.call, key.as_deref())).collect();
     let wanted = entries.len();
     let publish = TopicOp::Publish(Publish { entries });
     match ask_topic(context, topic, publish).await? {
@@ -83,12 +75,7 @@ async fn add(
             if let (Some(key), Some(sizes)) = (&topic.record.key, sizes) {
                 context.service.topics.published(key, sizes);
             }
-            let added = sent.entries.iter().map(|sent| added(topic, sent));
-            let added: Vec<Added> = added.collect::<Result<_>>()?;
-            for (added, audit) in added.iter().zip(&audits) {
-                protect::note(publisher(context), topic, Some(added.id), audit.as_ref());
-            }
-            Ok(added)
+            sent.entries.iter().map(|sent| added(topic, sent)).collect()
         }
         other => Err(unexpected_reply(&other)),
     }
@@ -155,13 +142,7 @@ pub(super) async fn publish_batch(
     let mut output = publish_batch::Output::default();
     let (mut ids, mut messages) = (Vec::new(), Vec::new());
     for Entry { id, content } in input.prepare(&topic.settings)? {
-        let admitted = match content {
-            Ok(message) => {
-                protect::admit(context.backend, publisher(context), &topic, message).await
-            }
-            Err(error) => Err(error),
-        };
-        match admitted {
+        match content {
             Ok(message) => {
                 ids.push(id);
                 messages.push(message);

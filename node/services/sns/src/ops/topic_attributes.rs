@@ -1,8 +1,5 @@
-//! A topic's attributes, with its access policy and its data protection policy.
-//!
-//! The data protection policy is an attribute that GetTopicAttributes does not show.
+//! A topic's attributes and its access policy.
 
-use api_sns::data_protection::ATTRIBUTE;
 use api_sns::endpoint::Protocol;
 use api_sns::topic_arn::TopicRef;
 use api_sns::topic_attributes::{SubscriptionCounts, shown};
@@ -32,12 +29,11 @@ pub(super) async fn get_topic_attributes(
         pending: listed.pending,
         deleted: listed.deleted,
     };
-    let mut attributes = topic.record.attributes.clone();
-    attributes.remove(ATTRIBUTE);
+
     let archive_begin = Timestamp::from_millis(listed.archive_begin_ms);
     let archive_begin = archive_begin.filter(|_| listed.archive_begin_ms > 0);
     Ok(get_topic_attributes::Output {
-        attributes: shown(&input.topic, &attributes, counts, archive_begin),
+        attributes: shown(&input.topic, &topic.record.attributes, counts, archive_begin),
     })
 }
 
@@ -93,22 +89,15 @@ pub(super) async fn get_data_protection_policy(
     context: &Context<'_>,
     input: get_data_protection_policy::Input,
 ) -> Result<get_data_protection_policy::Output> {
-    let topic = current_topic(context, &input.topic).await?;
-    Ok(get_data_protection_policy::Output {
-        data_protection_policy: topic.record.attributes.get(ATTRIBUTE).cloned(),
-    })
+    current_topic(context, &input.topic).await?;
+    Ok(get_data_protection_policy::Output {})
 }
 
 pub(super) async fn put_data_protection_policy(
     context: &Context<'_>,
     input: put_data_protection_policy::Input,
 ) -> Result<put_data_protection_policy::Output> {
-    change_topic(context, &input.topic, |topic| {
-        let mut attributes = topic.record.attributes.clone();
-        attributes.insert(ATTRIBUTE.to_owned(), input.policy.clone());
-        Ok(attributes)
-    })
-    .await?;
+    current_topic(context, &input.topic).await?;
     Ok(put_data_protection_policy::Output {})
 }
 

@@ -1,6 +1,5 @@
 //! Creates, deletes and lists topics.
 
-use api_sns::data_protection::ATTRIBUTE;
 use api_sns::page::PAGE_LENGTH;
 use api_sns::topic_arn::TopicRef;
 use api_sns::topic_name::TopicName;
@@ -18,14 +17,10 @@ pub(super) async fn create_topic(
     input: create_topic::Input,
 ) -> Result<create_topic::Output> {
     let topic = TopicRef::own(&context.call.caller, input.name);
-    let mut complete = input.attributes.complete;
-    if let Some(policy) = input.data_protection_policy {
-        complete.insert(ATTRIBUTE.to_owned(), policy);
-    }
     let command = CreateResource {
         key: Some(topic_key(&topic)),
         given: input.attributes.given,
-        complete,
+        complete: input.attributes.complete,
         tags: input.tags.clone().unwrap_or_default(),
         partitions: 1,
         replicas: context.backend.partitions.replicas,

@@ -1,12 +1,8 @@
 //! The parsed view of a topic.
 
-use std::sync::{Arc, OnceLock};
-
-use api_sns::data_protection::{self, Protection};
 use api_sns::topic_arn::TopicRef;
 use api_sns::topic_attributes::TopicSettings;
 use api_sns::topic_name::TopicName;
-use api_wire::error::ApiError;
 use api_wire::types::{AccountId, Region};
 use node_core::routing::catalog::{Partition, Resource, View};
 use node_core::sealing::Encryption;
@@ -19,13 +15,7 @@ pub struct Topic {
     pub settings: TopicSettings,
     /// The KMS key for new messages.
     pub encryption: Option<Encryption>,
-    /// The data protection policy. It is compiled lazily, because the catalog is locked while the
-    /// view is built.
-    protection: OnceLock<Compiled>,
 }
-
-/// A topic's data protection policy, if it has one.
-type Compiled = Result<Option<Arc<Protection>>, ApiError>;
 
 /// A topic's record, partition and parsed attributes.
 pub(crate) type TopicView = View<Topic>;
@@ -34,15 +24,7 @@ impl Resource for Topic {
     const TYPE: ResourceType = ResourceType::Topic;
 
     fn parse(record: &ResourceRecord) -> Topic {
-        let protection = match policy(record) {
-            Some(_) => OnceLock::new(),
-            None => OnceLock::from(Ok(None)),
-        };
-        Topic {
-            settings: TopicSettings::of(&record.attributes),
-            encryption: encryption(record),
-            protection,
-        }
+        Topic { settings: TopicSettings::of(&record.attributes), encryption: encryption(record) }
     }
 }
 
@@ -52,24 +34,8 @@ fn encryption(record: &ResourceRecord) -> Option<Encryption> {
     Some(Encryption::new(key_id, topic.to_string(), None))
 }
 
-fn policy(record: &ResourceRecord) -> Option<&String> {
-    let policy = record.attributes.get(data_protection::ATTRIBUTE);
-    policy.filter(|policy| !policy.is_empty())
-}
-
-fn compile(record: &ResourceRecord) -> Compiled {
-    let protection = policy(record).map(|policy| Protection::parse(policy));
-    Ok(protection.transpose()?.map(Arc::new))
-}
-
 /// Values derived from a topic's settings and record.
 pub(crate) trait TopicViewExt {
-    /// The topic's data protection policy, if it has one.
-    ///
-    /// # Errors
-    /// If an earlier version stored a policy that this version rejects.
-    fn protection(&self) -> Result<Option<&Arc<Protection>>, ApiError>;
-
     /// The topic's only partition.
     fn log(&self) -> &Partition;
 
@@ -78,13 +44,6 @@ pub(crate) trait TopicViewExt {
 }
 
 impl TopicViewExt for TopicView {
-    fn protection(&self) -> Result<Option<&Arc<Protection>>, ApiError> {
-        match self.protection.get_or_init(|| compile(&self.record)) {
-            Ok(protection) => Ok(protection.as_ref()),
-            Err(error) => Err(error.clone()),
-        }
-    }
-
     fn log(&self) -> &Partition {
         self.partition(0)
     }
@@ -115,29 +74,4 @@ pub(crate) fn topic_of(key: &ResourceKey) -> Option<TopicRef> {
         account: AccountId::parse(&key.account)?,
         name: TopicName::parse(&key.name)?,
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_policy_that_cannot_be_read_is_not_none() {
-        let compiled = |policy: Option<&str>| {
-            let attribute = |policy: &str| (data_protection::ATTRIBUTE.into(), policy.to_owned());
-            let record = ResourceRecord {
-                attributes: policy.map(attribute).into_iter().collect(),
-                ..ResourceRecord::default()
-            };
-            compile(&record).map(|protection| protection.is_some())
-        };
-        assert_eq!(compiled(None), Ok(false));
-        assert_eq!(compiled(Some("")), Ok(false));
-        // Earlier versions have kept such policies.
-        assert!(compiled(Some(r#"{"Statement":[{"DataDirection":"Inbound"}]}"#)).is_err());
-        let policy = r#"{"Name": "n", "Version": "2021-06-01", "Statement": [{
-            "DataDirection": "Inbound", "Principal": ["*"], "Operation": {"Deny": {}},
-            "DataIdentifier": ["arn:aws:dataprotection::aws:data-identifier/EmailAddress"]}]}"#;
-        assert_eq!(compiled(Some(policy)), Ok(true));
-    }
 }

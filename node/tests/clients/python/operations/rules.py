@@ -78,6 +78,7 @@ LEAVES_NO_TRACE = {
     *(f"kms:{name}" for name in ("Encrypt", "Decrypt", "ReEncrypt", "GenerateRandom", "GenerateDataKey")),
     "kms:GenerateDataKeyWithoutPlaintext",
     "kinesis:SubscribeToShard",
+    "sns:PutDataProtectionPolicy",
     "kinesisanalytics:CreateApplicationPresignedUrl",
     "kinesisanalytics:DiscoverInputSchema",
     *FOR_APPLICATIONS,

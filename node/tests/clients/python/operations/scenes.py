@@ -114,14 +114,7 @@ class Sns(Scene):
             values.update(self.do(step))
         if operation in ("DeleteSMSSandboxPhoneNumber", "VerifySMSSandboxPhoneNumber"):
             self.do("CreateSMSSandboxPhoneNumber")
-        statement = {
-            "DataDirection": "Inbound",
-            "Principal": ["*"],
-            "DataIdentifier": ["arn:aws:dataprotection::aws:data-identifier/EmailAddress"],
-            "Operation": {"Deny": {}},
-        }
-        protection = json.dumps({"Name": "new", "Version": "2021-06-01", "Statement": [statement]})
-        values.update(Name="new", Endpoint=f"{queue}2", Token="cd" * 64, DataProtectionPolicy=protection)
+        values.update(Name="new", Endpoint=f"{queue}2", Token="cd" * 64, DataProtectionPolicy="")
         self.special = {
             "AddPermission": {"Label": "new"},
             "SetEndpointAttributes": {"Attributes": {"Enabled": "false"}},

@@ -44,8 +44,6 @@ pub(super) struct Subscriber {
     pub(super) queue: Option<ResourceKey>,
     /// The partitions of the queue or stream over which messages are spread.
     pub(super) spreads: Vec<Spread>,
-    /// The account that owns the subscription.
-    pub(super) owner: String,
     /// Whether messages are delivered without an envelope.
     pub(super) raw: bool,
     /// The dead-letter queue.
@@ -213,7 +211,6 @@ fn subscriber(
         stream,
         queue: queue.as_ref().map(key_of),
         spreads: subscription.spreads.clone(),
-        owner: subscription.owner.clone(),
         raw: settings.raw,
         dead_letters: dead_letters.map(|QueueArn(queue)| key_of(queue)),
         unsubscribe_url: unsubscribe_url(endpoint, &arn.to_string()),

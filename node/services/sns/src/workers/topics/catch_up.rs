@@ -109,7 +109,7 @@ impl Delivery {
         let found = group.replica().read(|machine| {
             let topic = machine.as_topic()?;
             let found = self.audiences.find(group, topic);
-            let (most, bytes_max) = (sender.messages_max(&found), sender.bytes_max());
+            let (most, bytes_max) = (sender.messages_max(&found), BYTES_MAX);
             let messages =
                 topic.messages_since(done, topic.start_of(subscription), most, bytes_max);
             Some((found, messages, topic.done()))

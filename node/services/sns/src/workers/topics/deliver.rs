@@ -1,10 +1,8 @@
 //! Delivers messages to a queue exactly once.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 use std::time::Duration;
 
-use api_sns::data_protection::Protection;
 use api_sns::delivery_status::StatusLog;
 use api_sns::topic_attributes::SignatureVersion;
 use api_sqs::sequence_number::SequenceNumber;
@@ -47,18 +45,16 @@ pub(super) struct Sender {
     pub(super) log: StatusLog,
     /// Which deliveries to Firehose are logged.
     pub(super) stream_log: StatusLog,
-    /// The data protection policy, if it has outbound rules.
-    pub(super) protection: Option<Arc<Protection>>,
 }
 
 impl Delivery {
-    /// Delivers permitted messages to the subscriber's queue. Messages that it can never accept
+    /// Delivers messages to the subscriber's queue. Messages that it can never accept
     /// become dead letters, or are lost without a dead-letter queue.
     ///
     /// # Errors
     /// If a queue does not answer within `timeout`, or there is no signing key. It is then safe to
     /// deliver all messages again. Signing does not count toward the timeout.
-    pub(super) async fn deliver_all(
+    pub(super) async fn deliver(
         &self,
         topic: &Sender,
         to: &Subscriber,

@@ -19,7 +19,6 @@ use raft::types::Millis;
 
 use super::audience::Subscriber;
 use super::deliver::Sender;
-use super::protect::Forms;
 use crate::signing::Signature;
 use crate::workers::queue_key::KeyedQueue;
 
@@ -42,8 +41,6 @@ pub(super) struct Message {
     raw: OnceLock<Bytes>,
     /// Set for the first queue that gets a signed envelope.
     signature: OnceLock<Signature>,
-    /// Variants for subscribers that may not see all of the data.
-    pub(super) forms: Forms,
 }
 
 impl Message {
@@ -61,18 +58,7 @@ impl Message {
             envelopes: Default::default(),
             raw: OnceLock::new(),
             signature: OnceLock::new(),
-            forms: Forms::default(),
         }
-    }
-
-    /// Returns a copy with `text` as the body for all subscribers. If `own` is set, the text
-    /// remains specific to that key.
-    pub(super) fn with_text(&self, own: Option<&'static str>, text: Vec<u8>) -> Message {
-        let message = LogMessage { body: text.into(), ..self.message.clone() };
-        let mut changed = Message::new(message, self.encryption.clone());
-        let text = String::from_utf8_lossy(&changed.message.body).into_owned();
-        changed.fields.bodies = own.map(|key| (key.to_owned(), text)).into_iter().collect();
-        changed
     }
 
     /// The text for queues.
@@ -172,12 +158,12 @@ impl Message {
     }
 
     /// Whether the message has a specific text for this key.
-    pub(super) fn has_text_for(&self, text_key: &str) -> bool {
+    fn has_text_for(&self, text_key: &str) -> bool {
         self.fields.bodies.contains_key(text_key)
     }
 
     /// The text for a protocol or platform key, or else the default body.
-    pub(super) fn text_for(&self, text_key: &str) -> Bytes {
+    fn text_for(&self, text_key: &str) -> Bytes {
         let own = self.fields.bodies.get(text_key);
         own.map_or_else(|| self.message.body.clone(), |text| text.clone().into())
     }

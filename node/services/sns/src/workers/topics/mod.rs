@@ -1,7 +1,7 @@
 //! Delivers messages published to topics.
 //!
 //! A topic's leader works in rounds ([`rounds`]). It reads the next messages from the log and
-//! determines their recipients ([`audience`]) and form ([`protect`]). It sends them to each queue
+//! determines their recipients ([`audience`]). It sends them to each queue
 //! ([`deliver`]), and the topic then records the progress. A slow subscriber is left behind and
 //! catches up separately ([`catch_up`]), so it does not delay the others.
 //!
@@ -32,7 +32,6 @@ mod log;
 mod message;
 mod open;
 mod post;
-mod protect;
 mod rounds;
 mod sign;
 mod spread;

@@ -1,4 +1,4 @@
-//! Decrypts the messages of an encrypted topic, so that filters, data protection and signatures see
+//! Decrypts the messages of an encrypted topic, so that filters and signatures see
 //! their text. The publisher has already passed the key's policy, so only the key's state counts.
 
 use bytes::Bytes;

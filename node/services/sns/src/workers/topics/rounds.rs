@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_sns::data_protection::Protection;
 use api_sns::delivery_status::StatusLog;
 use api_sns::endpoint::Protocol;
 use api_sns::filter::Unmatched;
@@ -22,7 +21,7 @@ use raft::types::{GroupId, Millis};
 use super::audience::{Audience, Found, Subscriber};
 use super::deliver::Sender;
 use super::message::Message;
-use super::{Delivery, bytes_of};
+use super::{BYTES_MAX, Delivery, bytes_of};
 use crate::view::{self, TopicView, TopicViewExt, deliveries_key, topic_of};
 
 /// A queue that does not accept its messages within this time is left behind.
@@ -48,7 +47,7 @@ struct Round {
 
 impl Round {
     fn of(topic: &Topic, sender: &Sender, found: Found) -> Round {
-        let (most, bytes_max) = (sender.messages_max(&found), sender.bytes_max());
+        let (most, bytes_max) = (sender.messages_max(&found), BYTES_MAX);
         Round {
             number: topic.round(),
             done: topic.done(),
@@ -100,13 +99,6 @@ impl Worker for Rounds {
     }
 }
 
-/// The topic's policy, if it has outbound rules. A topic with an unreadable policy accepts no new
-/// messages. Its existing messages are delivered unchecked, as before policies were enforced.
-fn outbound(topic: &TopicView) -> Option<Arc<Protection>> {
-    let protection = topic.protection().ok().flatten();
-    protection.filter(|protection| protection.has_outbound()).cloned()
-}
-
 /// Returns the messages for each subscriber number, and the counts of filtered messages by reason.
 async fn share<'a>(
     messages: &'a [Message],
@@ -133,7 +125,7 @@ impl Delivery {
     /// retried.
     async fn round(&self, group: &Arc<Group>, budget: &Budget) -> Option<bool> {
         let (sender, topic) = self.sender(group.id())?;
-        let mut held = budget.reserve(sender.bytes_max()).await;
+        let mut held = budget.reserve(BYTES_MAX).await;
         let round = group.replica().read(|machine| {
             let topic = machine.as_topic()?;
             let is_due = Round::is_due(topic, group.time(machine));
@@ -216,7 +208,6 @@ impl Delivery {
             signature: self.signing.for_queues(&view.settings),
             log: StatusLog::of_topic(&view.record.attributes, Protocol::Sqs),
             stream_log: StatusLog::of_topic(&view.record.attributes, Protocol::Firehose),
-            protection: outbound(&view),
         };
         Some((sender, topic))
     }

@@ -162,21 +162,13 @@ def events_wait_for_a_disabled_key_and_outlive_their_bucket(cluster):
 
 @check
 def an_event_that_is_rejected_blocks_no_other(cluster):
-    """A queue limits the size, and a topic's data protection policy limits the content."""
+    """The queue and the topic limit the size."""
     bucket = cluster.bucket()
     (url, queue), (behind_url, behind) = cluster.target(bucket, MaximumMessageSize="1024"), cluster.target()
     topic = cluster.topic(bucket, behind)
-    protection = {
-        "Name": "secrets",
-        "Version": "2021-06-01",
-        "Configuration": {"CustomDataIdentifier": [{"Name": "Secret", "Regex": "secret"}]},
-        "Statement": [
-            {"DataDirection": "Inbound", "Principal": ["*"], "DataIdentifier": ["Secret"], "Operation": {"Deny": {}}}
-        ],
-    }
-    cluster.sns.put_data_protection_policy(ResourceArn=topic, DataProtectionPolicy=json.dumps(protection))
+    cluster.sns.set_topic_attributes(TopicArn=topic, AttributeName="MaximumMessageSize", AttributeValue="1024")
     cluster.configure(bucket, rule(queue, prefix="q"), rule(topic, prefix="t"))
-    for key in ["q" + "=" * 200, "t-secret", "q", "t"]:
+    for key in ["q" + "=" * 200, "t" + "=" * 200, "q", "t"]:
         cluster.s3.put_object(Bucket=bucket, Key=key)
     equal(cluster.keys(url, 1) + cluster.keys(behind_url, 1), ["q", "t"])
 

@@ -63,20 +63,12 @@ def a_topic_delivers_to_an_encrypted_queue_of_another_account(cluster):
 
 @check
 def workers_see_the_plain_text(cluster):
-    """body filters, texts for single protocols, data protection and signatures"""
+    """body filters, texts for single protocols and signatures"""
     topic, sns, body = cluster.topic("sealed", KmsMasterKeyId=cluster.key()), cluster.sns(1), secret()
-    mask = {
-        "DataDirection": "Outbound",
-        "Principal": ["*"],
-        "DataIdentifier": ["arn:aws:dataprotection::aws:data-identifier/EmailAddress"],
-        "Operation": {"Deidentify": {"MaskConfig": {"MaskWithCharacter": "#"}}},
-    }
-    protection = json.dumps({"Name": "n", "Version": "2021-06-01", "Statement": [mask]})
-    sns.put_data_protection_policy(ResourceArn=topic, DataProtectionPolicy=protection)
     by_body = {"FilterPolicyScope": "MessageBody", "FilterPolicy": '{"wanted": [true]}'}
     url = cluster.subscriber(topic, queue=open_to(cluster, topic), **by_body)
     cluster.catch_up()
-    text = json.dumps({"wanted": True, "text": body, "from": "ann@example.com"})
+    text = json.dumps({"wanted": True, "text": body})
     entries = [
         {"Id": "a", "Message": json.dumps({"wanted": False, "text": body})},
         {"Id": "b", "Message": text},
@@ -84,7 +76,7 @@ def workers_see_the_plain_text(cluster):
     ]
     sns.publish_batch(TopicArn=topic, PublishBatchRequestEntries=entries)
     messages = receive_exactly(cluster.node(2), url, 2)
-    equal(texts(messages), [text.replace("ann@example.com", "#" * 15)] * 2)
+    equal(texts(messages), [text] * 2)
     verify(json.loads(messages[0]["Body"]))
 
 

@@ -154,3 +154,13 @@ def topics_are_listed_in_pages(cluster):
 
 def attributes_of(sns, arn):
     return sns.get_topic_attributes(TopicArn=arn)["Attributes"]
+
+
+@check
+def topics_have_no_data_protection_policy(cluster):
+    """an empty policy is accepted, because Terraform sends it to remove one"""
+    sns = cluster.sns(0)
+    created = sns.create_topic(Name=cluster.name("unprotected"), DataProtectionPolicy="")
+    topic = cluster.remember_topic(created["TopicArn"])
+    sns.put_data_protection_policy(ResourceArn=topic, DataProtectionPolicy="")
+    equal(sns.get_data_protection_policy(ResourceArn=topic).get("DataProtectionPolicy"), None, "policy")
