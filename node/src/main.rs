@@ -11,7 +11,6 @@ use node_client::stop_on_signal;
 use node_core::config::errors::ConfigErrors;
 use raft::env::Env;
 use raft::env::real::{LinuxHost, Watchdog};
-use raft::feature_level::Level;
 use tokio::runtime::{Builder, Runtime, RuntimeFlavor};
 use tokio_util::sync::CancellationToken;
 
@@ -125,11 +124,6 @@ async fn execute(
             node::dev::run(dev, formats, descriptors, env, stop_on_signal()?).await
         }
         Command::Server(server) => {
-            if let Some(level) = server.level_max {
-                let oldest = Level::OLDEST;
-                anyhow::ensure!(Level(level) >= oldest, "--level-max must be at least {oldest}");
-                env.level = env.level.min(Level(level));
-            }
             let (mut config, mut services) = server.resolve(wrong)?;
             services.firehose.formats = formats;
             if config.limits.fit_descriptors(descriptors) {

@@ -9,9 +9,9 @@ use std::sync::mpsc;
 use bytes::Bytes;
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
 use prost::Message as _;
+use raft::command::Batch;
 use raft::command::queue::{Configure, QueueCommand, QueueOp, Send, SendEntry};
 use raft::command::shard::{self, PutRecords, RecordEntry, ShardCommand, ShardOp};
-use raft::command::{Batch, set_level};
 use raft::env::Env;
 use raft::feature_level::Level;
 use raft::group::entry::{Entry, decode_entry, encode_entry};
@@ -66,7 +66,7 @@ fn applying(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("queue");
     group.throughput(Throughput::Elements(MESSAGES));
     let configure = Configure { version: 1, retention_ms: 1_000_000, ..Configure::default() };
-    let first = batch(vec![set_level(Level::LATEST), command(QueueOp::Configure(configure))]);
+    let first = batch(vec![command(QueueOp::Configure(configure))]);
     let new = || {
         let mut machine = Machine::new(MachineKind::Queue);
         machine.apply(&first);
@@ -92,7 +92,7 @@ fn putting(criterion: &mut Criterion) {
         ..shard::Configure::default()
     }));
     let mut machine = Machine::new(MachineKind::Shard);
-    machine.apply(&batch(vec![set_level(Level::LATEST), settings.encode_to_vec().into()]));
+    machine.apply(&batch(vec![settings.encode_to_vec().into()]));
     let mut group = criterion.benchmark_group("shard");
     group.throughput(Throughput::Elements(MESSAGES));
     group.bench_function("apply 16 puts", |bench| {

@@ -51,7 +51,7 @@ async fn openrafts_suite_passes() {
 fn entry(term: u64, index: u64, payload: usize) -> Entry {
     Entry {
         log_id: LogId::new_term_index(term, index),
-        payload: EntryPayload::Normal(Payload::new(Bytes::from(vec![7; payload]), Level::ZERO)),
+        payload: EntryPayload::Normal(Payload::new(Bytes::from(vec![7; payload]), Level::FIRST)),
     }
 }
 
@@ -100,7 +100,7 @@ async fn hinted(dir: &tempfile::TempDir, hint: LogId) -> LogStore {
 
 #[tokio::test]
 async fn a_hint_counts_only_if_the_log_has_the_entry_that_it_names() {
-    // The last two are what earlier versions could leave: the hint was durable before its entry, or
+    // The last two are invalid: the hint was durable before its entry, or
     // before the truncation that made room for it. Then the log has another entry there.
     let (kept, ahead) = (LogId::new_term_index(1, 3), LogId::new_term_index(1, 9));
     let replaced = LogId::new_term_index(2, 3);

@@ -5,7 +5,7 @@
 
 mod common;
 mod groups;
-mod levels;
 mod log_store;
 mod openraft_lease;
 mod store;
+mod tags;

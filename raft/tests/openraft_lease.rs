@@ -177,7 +177,7 @@ async fn openraft_counts_a_late_answer_for_what_was_never_answered() {
     phase.send_replace(HELD_UP);
     let writing = raft.clone();
     let write = tokio::spawn(async move {
-        let payload = Payload::new(Bytes::from_static(b"entry"), Level::ZERO);
+        let payload = Payload::new(Bytes::from_static(b"entry"), Level::FIRST);
         // The machine of this test answers nobody.
         let _ = writing.client_write(payload).await;
     });

@@ -52,7 +52,6 @@ class Cluster:
         for node in self.nodes:
             self.await_ready(node)
         # Until then they behave as an older version would, which has no topics.
-        until("the nodes agree that all of them are new", self.has_level, READY_SECONDS)
         self.listen = f"127.0.0.1:{self.ports.take()}"
         apis = [node.api for node in self.nodes]
         stage.process("balancer", [sys.executable, BALANCER, self.listen, *apis])
@@ -68,9 +67,6 @@ class Cluster:
 
     def await_ready(self, node):
         until(f"node {node.number} takes requests", node.is_ready, READY_SECONDS)
-
-    def has_level(self):
-        return all(json.loads(node.ask("/status") or "{}").get("level") for node in self.nodes)
 
     def leader_of(self, queue):
         """The node that leads the first partition of a queue, or a topic, as any running node sees it."""

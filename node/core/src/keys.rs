@@ -70,7 +70,7 @@ pub enum KeyError {
     /// The ciphertext is damaged, or was made with another key or context.
     #[error("The ciphertext cannot be decrypted with {0} and this encryption context.")]
     InvalidCiphertext(String),
-    /// The catalog did not answer, or the cluster's level has no keys yet. A retry may succeed.
+    /// The catalog did not answer. A retry may succeed.
     #[error("The key {0} is not available now.")]
     Unavailable(String),
 }

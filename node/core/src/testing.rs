@@ -13,7 +13,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use prost::Message;
 use raft::command::queue::{
-    Configure, QueueAnswer, QueueCommand, QueueOp, QueueReply, Send, SendEntry, SetLevel,
+    Configure, QueueAnswer, QueueCommand, QueueOp, QueueReply, Send, SendEntry,
 };
 use raft::env::{Clock, Env};
 use raft::group::{Group, Timing};
@@ -64,7 +64,7 @@ pub fn start(dir: &Path) -> (Arc<Hand>, Arc<Groups>) {
     (clock, Groups::start(env.clone(), dir, store, peers, options).unwrap())
 }
 
-/// Opens a queue's only partition, led here, at the latest feature level.
+/// Opens a queue's only partition, led here.
 pub async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
     let initial = InitialMembers { members: BTreeSet::from([ME]), first: true };
     let origin = Origin::Bootstrap(initial);
@@ -80,8 +80,6 @@ pub async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
         }
     };
     tokio::time::timeout(TIMEOUT, leads).await.unwrap();
-    let to = raft::feature_level::Level::LATEST.0;
-    propose(&group, QueueOp::SetLevel(SetLevel { to })).await;
     let configure = Configure { version: 1, retention_ms: RETENTION_MS, ..Configure::default() };
     propose(&group, QueueOp::Configure(configure)).await;
     group

@@ -108,14 +108,10 @@ impl Routes {
         self.state.lock().nodes.get(&index).cloned()
     }
 
-    /// The frontend of a node that serves, and has the feature level that the cluster will keep.
+    /// The frontend of a node that serves.
     pub(super) fn ready(&self, index: u16) -> Option<(Arc<Frontend>, CancellationToken)> {
         let (frontend, end) = self.node(index)?.frontend()?;
-        let has_level = frontend.serving()?.catalog.read(|catalog| {
-            let (known, held) = catalog.level_of_nodes();
-            catalog.level() >= known || !held.is_empty()
-        });
-        has_level.then_some((frontend, end))
+        frontend.serving().is_some().then_some((frontend, end))
     }
 
     /// The frontend of this node if it serves, or else of another.

@@ -93,9 +93,6 @@ pub struct Server {
     /// Clients are rejected meanwhile. The flag has no effect on a cluster with data.
     #[arg(long, env = "MILLRACE_AWAIT_RESTORE")]
     await_restore: bool,
-    /// Support only feature levels up to this one, to test upgrades and rollbacks.
-    #[arg(long, env = "MILLRACE_LEVEL_MAX", hide = true)]
-    pub level_max: Option<u32>,
     #[command(flatten)]
     addresses: addresses::Addresses,
     #[command(flatten)]

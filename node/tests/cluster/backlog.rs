@@ -20,7 +20,6 @@ fn a_long_backlog_takes_little_memory() {
     let is_full = std::env::var_os("MILLRACE_TEST_FULL").is_some();
     let (size, messages) = if is_full { (3, 10_000_000) } else { (1, 70_000) };
     let mut cluster = Cluster::start(size);
-    cluster.await_level(0);
     let url = &call(&cluster, "CreateQueue", &json!({"QueueName": "long"}))["QueueUrl"];
     let began = Instant::now();
     fill(&cluster.addresses(), url, messages);

@@ -1,14 +1,12 @@
-//! Rolling upgrades and roll-backs under load, between the level before and this one.
+//! Rolling upgrades and roll-backs under load, and the data of earlier builds.
 //!
-//! Without `MILLRACE_BINARY_BEFORE`, the binary under test stands in for the one before: it acts as
-//! one of level 9.
+//! The binary under test also stands in for the next release: it then claims the next level.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use aws_sdk_sqs::types::QueueAttributeName;
-use harness::{Balancer, Cluster, Load, Release, client, client_within, poll};
+use harness::{Balancer, Cluster, Load, Release, client_within, millrace_command, poll};
 use raft::feature_level::Level;
 use serde_json::Value;
 
@@ -16,8 +14,6 @@ use crate::failover::{
     ATTEMPT_LIMIT, CALL_LIMIT, History, Queue, Traffic, VISIBILITY, progress, violations,
 };
 
-/// The level of [`Release::Before`].
-const BEFORE: u32 = 16;
 /// How long levels may take to be everywhere.
 const LEVEL_LIMIT: Duration = Duration::from_secs(60);
 /// How long a node may take to find out that it is rejected.
@@ -82,34 +78,37 @@ async fn nodes_are_upgraded_and_rolled_back_under_load() {
     Load::Heavy.reserve();
     // Small, so that states travel and checkpoints are written by both versions.
     let flags = ["--checkpoint-bytes", "65536"];
-    let mut cluster = Cluster::start_as(Release::Before, 3, &flags);
+    let mut cluster = Cluster::start_as(Release::Current, 3, &flags);
     let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
     let client = client_within(balancer.endpoint(), ATTEMPT_LIMIT, CALL_LIMIT);
     let queues = [
         Queue::create(&client, "rolled", VISIBILITY).await,
         Queue::create(&client, "rolled.fifo", VISIBILITY).await,
     ];
-    await_level(&cluster, BEFORE);
     let traffic = queues.each_ref().map(|queue| Traffic::start(&client, queue));
 
     // There and back again while the level is held, and there once more.
-    roll(&mut cluster, Release::Current, &traffic, true).await;
+    roll(&mut cluster, Release::Next, &traffic, true).await;
     let held = levels(&cluster, 2, &[]);
-    assert_eq!((&held["level"], &held["held"]), (&BEFORE.into(), &true.into()), "{held:#}");
+    assert_eq!(
+        (&held["level"], &held["held"]),
+        (&Level::LATEST.0.into(), &true.into()),
+        "{held:#}"
+    );
     lead_in_turn(&cluster, &queues, &traffic).await;
-    roll(&mut cluster, Release::Before, &traffic, false).await;
-    roll(&mut cluster, Release::Current, &traffic, true).await;
-    assert_eq!(levels(&cluster, 1, &[])["level"], BEFORE);
+    roll(&mut cluster, Release::Current, &traffic, false).await;
+    roll(&mut cluster, Release::Next, &traffic, true).await;
+    assert_eq!(levels(&cluster, 1, &[])["level"], Level::LATEST.0);
 
     // Released, it rises by itself, in all groups.
     levels(&cluster, 1, &["--release"]);
-    await_level(&cluster, Level::LATEST.0);
+    await_level(&cluster, Level::NEXT.0);
     progress(&traffic).await;
     lead_in_turn(&cluster, &queues, &traffic).await;
 
-    the_version_before_rejects(&mut cluster, 2);
+    this_version_rejects(&mut cluster, 2);
     progress(&traffic).await;
-    cluster.run_as(2, Release::Current);
+    cluster.run_as(2, Release::Next);
     cluster.restart(&[2]);
     progress(&traffic).await;
 
@@ -119,15 +118,16 @@ async fn nodes_are_upgraded_and_rolled_back_under_load() {
     cluster.await_caught_up();
 }
 
-/// The version before does not start on what this version wrote, and leaves it as it is.
-fn the_version_before_rejects(cluster: &mut Cluster, node: usize) {
+/// This version does not start on what the next one wrote, and leaves it as it is.
+fn this_version_rejects(cluster: &mut Cluster, node: usize) {
     cluster.terminate(node);
-    cluster.run_as(node, Release::Before);
+    cluster.run_as(node, Release::Current);
     cluster.launch(node);
     let ended = cluster.await_end(node, REJECTED_LIMIT);
     assert!(!ended.success(), "a version that cannot read the directory has started");
     let log = cluster.log(node);
-    let own = format!("has level {}, and this node knows levels up to {BEFORE}", Level::LATEST);
+    let own =
+        format!("has level {}, and this node knows levels up to {}", Level::NEXT, Level::LATEST);
     assert!(log.contains(&own), "{log}");
 }
 
@@ -144,82 +144,51 @@ fn is_served_well(history: &History, queue: &Queue) {
     assert_eq!(failed, 0, "{}: a send failed beyond the SDK's retries", queue.name);
 }
 
-/// Made by `make` in it, with a binary of the level before.
-const DIRECTORY_BEFORE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../.ci/level-before");
-
-/// Unpacks a stored data directory.
-fn unpack(archive: &str, directory: &Path) {
-    let archive = std::fs::File::open(format!("{DIRECTORY_BEFORE}/{archive}.tar.gz")).unwrap();
-    let mut archive = tar::Archive::new(flate2::read::GzDecoder::new(archive));
-    for entry in archive.entries().unwrap() {
-        let mut entry = entry.unwrap();
-        // The first component is the directory's old name.
-        let path = directory.join(entry.path().unwrap().iter().skip(1).collect::<PathBuf>());
-        std::fs::create_dir_all(path.parent().unwrap()).unwrap();
-        entry.unpack(path).unwrap();
-    }
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn the_data_directory_of_the_level_before_is_read_and_takes_the_level() {
-    is_read_and_takes_the_level("data").await;
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn the_data_directory_of_the_oldest_level_is_read_and_takes_the_level() {
-    is_read_and_takes_the_level("oldest").await;
-}
-
-async fn is_read_and_takes_the_level(archive: &str) {
-    let mut cluster = Cluster::describe_only(1);
-    unpack(archive, cluster.data(0));
-    let made = std::fs::read(format!("{DIRECTORY_BEFORE}/{archive}.json")).unwrap();
-    let made: Value = serde_json::from_slice(&made).unwrap();
-    cluster.restart(&[0]);
-    await_level(&cluster, Level::LATEST.0);
-
-    cluster.terminate(0);
-    cluster.restart(&[0]);
-    let client = client(&cluster.endpoint(0));
-    for (name, made) in made.as_object().unwrap() {
-        let url = client.get_queue_url().queue_name(name).send().await.unwrap();
-        let url = url.queue_url().unwrap();
-        let all = client.get_queue_attributes().queue_url(url);
-        let all = all.attribute_names(QueueAttributeName::All).send().await.unwrap();
-        for (attribute, value) in made["attributes"].as_object().unwrap() {
-            let found = all.attributes().unwrap().get(&attribute.as_str().into());
-            assert_eq!(found.map(String::as_str), value.as_str(), "{name} {attribute}");
-        }
-        let tags = client.list_queue_tags().queue_url(url).send().await.unwrap();
-        let tags = tags.tags().unwrap();
-        assert_eq!(tags.get("made").map(String::as_str), Some("before"), "{name}");
-        // The partition goes on where it stopped.
-        let Some(last) = made["last_sequence"].as_str() else {
-            continue;
-        };
-        let send = client.send_message().queue_url(url).message_body("after");
-        let sent =
-            send.message_group_id("g").message_deduplication_id("after").send().await.unwrap();
-        assert!(sent.sequence_number().unwrap() > last, "{sent:?} after {last}");
-        // A queue keeps the start of its numbers: nodes of two versions must show the same ones.
-        assert_eq!(sent.sequence_number().unwrap()[..16], last[..16]);
+/// Earlier builds wrote formats 1 to 3, and some of them had a level 1 too.
+#[test]
+fn a_data_directory_of_an_earlier_build_is_rejected_and_left_untouched() {
+    let mut cluster = Cluster::start(1);
+    // A start would repair the log of a killed node.
+    cluster.kill(0);
+    let file = cluster.data(0).join("node.json");
+    let mut identity: Value = serde_json::from_slice(&std::fs::read(&file).unwrap()).unwrap();
+    for (format, level) in [(1, Value::Null), (2, 1.into()), (3, 17.into())] {
+        (identity["format"], identity["level"]) = (format.into(), level);
+        std::fs::write(&file, identity.to_string()).unwrap();
+        let before = contents(cluster.data(0));
+        assert!(before.keys().any(|path| path.extension().is_some_and(|end| end == "wal")));
+        cluster.launch(0);
+        assert!(!cluster.await_end(0, REJECTED_LIMIT).success());
+        let log = cluster.log(0);
+        assert!(
+            log.contains(&format!("has format {format}, and this version of Millrace")),
+            "{log}"
+        );
+        assert_untouched(cluster.data(0), &before);
     }
 }
 
 #[test]
-fn a_data_directory_below_the_oldest_level_is_rejected_and_left_untouched() {
-    let mut cluster = Cluster::describe_only(1);
-    unpack("too-old", cluster.data(0));
-    let before = contents(cluster.data(0));
-    assert!(before.keys().any(|path| path.ends_with("wal/00000001.wal")));
-    cluster.launch(0);
-    assert!(!cluster.await_end(0, REJECTED_LIMIT).success());
-    let log = cluster.log(0);
-    let error = "has level 6, and this version of Millrace reads level 8 and later";
-    assert!(log.contains(error), "{log}");
-    let after = contents(cluster.data(0));
+fn backups_of_an_earlier_build_are_rejected_and_left_untouched() {
+    let cluster = Cluster::start(1);
+    let place = cluster.directory().join("backups");
+    std::fs::create_dir(&place).unwrap();
+    std::fs::write(place.join("millrace.json"), r#"{"format": 1, "key": null}"#).unwrap();
+    let before = contents(&place);
+    for command in ["backup", "restore"] {
+        let server = format!("--server={}", cluster.peer(0));
+        let ended = millrace_command().args([command, &server]).arg(&place).output().unwrap();
+        let error = String::from_utf8(ended.stderr).unwrap();
+        assert!(!ended.status.success() && error.contains("has backups of format 1"), "{error}");
+        assert_untouched(&place, &before);
+    }
+}
+
+#[track_caller]
+fn assert_untouched(directory: &Path, before: &BTreeMap<PathBuf, Vec<u8>>) {
+    let after = contents(directory);
     assert_eq!(Vec::from_iter(after.keys()), Vec::from_iter(before.keys()));
-    assert!(after == before, "a file was changed");
+    assert!(after == *before, "a file was changed");
 }
 
 /// Every path below a directory, with the bytes of those that are files.
@@ -235,29 +204,4 @@ fn contents(directory: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
         }
     }
     found
-}
-
-/// Earlier versions accepted any name for a key, and cannot open an encrypted body.
-#[tokio::test]
-async fn a_kms_key_takes_effect_with_level_10() {
-    Load::Busy.reserve();
-    let mut cluster = Cluster::start_as(Release::Level("9"), 1, &[]);
-    await_level(&cluster, 9);
-    let sqs = client(&cluster.endpoint(0));
-    let queue = sqs
-        .create_queue()
-        .queue_name("old")
-        .attributes(QueueAttributeName::KmsMasterKeyId, "alias/made-up");
-    let url = queue.send().await.unwrap().queue_url.unwrap();
-    let send = sqs.send_message().queue_url(&url).message_body("plain");
-    send.clone().send().await.unwrap();
-
-    cluster.terminate(0);
-    cluster.run_as(0, Release::Current);
-    cluster.restart(&[0]);
-    await_level(&cluster, Level::LATEST.0);
-    let error = send.send().await.unwrap_err().into_service_error();
-    assert!(error.is_kms_not_found(), "{error:?}");
-    let receive = sqs.receive_message().queue_url(url).wait_time_seconds(20);
-    assert_eq!(receive.send().await.unwrap().messages()[0].body(), Some("plain"));
 }

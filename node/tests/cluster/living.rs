@@ -114,9 +114,7 @@ async fn messages_go_on_while_the_catalog_is_away() {
     let replicas: Vec<usize> = replicas.map(|node| node.as_u64().unwrap() as usize - 1).collect();
     let clients =
         [0, 1].map(|n| client_within(&cluster.endpoint(replicas[n]), ATTEMPT_LIMIT, CALL_LIMIT));
-    // Below it, a node without the catalog serves no queue.
-    cluster.await_level(0);
-    // Who knows of a later queue knows that the level has risen.
+    // Who knows of a later queue knows the first one too.
     send(&client, "later").await.unwrap();
     for client in &clients {
         client.get_queue_url().queue_name("later").send().await.unwrap();

@@ -279,7 +279,6 @@ async fn a_consumer_that_waits_keeps_no_queue_awake_and_gets_the_next_message() 
 #[tokio::test(flavor = "multi_thread")]
 async fn queues_are_parked_while_a_node_is_away_and_it_catches_up_without_a_call() {
     let mut cluster = Cluster::start_with(3, &FLAGS);
-    cluster.await_level(0);
     let client = client(&cluster.endpoints()[1]);
     let send = |url: &str| client.send_message().queue_url(url).message_body("kept").send();
     let used = create(&client, "used", &[]).await;

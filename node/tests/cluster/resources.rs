@@ -12,7 +12,6 @@ const LIMIT: Duration = Duration::from_secs(60);
 #[tokio::test(flavor = "multi_thread")]
 async fn a_checkpoint_waits_for_a_descriptor() {
     let mut cluster = Cluster::start_with(1, &["--checkpoint-bytes", "4096"]);
-    cluster.await_level(0);
     let sqs = client(&cluster.endpoint(0));
     let url = create(&sqs, "kept", 30).await;
     let send = async |body: String| {

@@ -61,8 +61,7 @@ pub struct Env {
     pub io: Io,
     /// Resource usage of the process and its disk.
     pub host: Arc<dyn Host>,
-    /// The highest level that the node knows. Lower than its binary's only for a node that acts as
-    /// an older release.
+    /// The highest level that the node knows. Tests raise it to act as the next release.
     pub level: Level,
     /// Observes the replicas in tests; `None` in production.
     pub probe: Option<Arc<dyn Probe>>,

@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 use bytes::Bytes;
 use prost::Message;
 use raft_machine::command::Batch;
-use raft_machine::command::queue::{ChangeVisibility, QueueCommand, QueueOp, SetLevel};
+use raft_machine::command::queue::{ChangeVisibility, QueueCommand, QueueOp};
 use raft_machine::{Machine, MachineKind};
 
 #[global_allocator]
@@ -19,7 +19,6 @@ const BATCH: u64 = 1_000;
 
 fn main() {
     let mut machine = Machine::new(MachineKind::Queue);
-    apply(&mut machine, 0, [QueueOp::SetLevel(SetLevel { to: 9 })].into_iter());
     let before = resident_bytes();
     let mut remembered = 0;
     for millions in [1, 2, 4] {

@@ -1,7 +1,7 @@
 //! The table of state machine kinds.
 //!
-//! A new kind is a module that implements [`StateMachine`], a number in [`MachineKind`], a line in
-//! [`KINDS`], and its operations in `feature_level/table/mod.rs`.
+//! A new kind is a module that implements [`StateMachine`], a number in [`MachineKind`], and a
+//! line in [`KINDS`].
 
 use bytes::Bytes;
 

@@ -1,4 +1,4 @@
-//! The replicated state machines, their commands, and the feature level of each command.
+//! The replicated state machines and their commands.
 //!
 //! Machines are pure: no clock, randomness, I/O or `async`, and no dependence on hash order.
 //! Replicas that applied the same entries have identical rows.

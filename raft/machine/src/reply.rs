@@ -15,7 +15,7 @@ pub enum Reply {
     Answer(Answer),
     /// An answer that still needs data from files. It never leaves this node.
     Pending(Box<dyn PendingReply>),
-    /// The command cannot be decoded, or needs a higher level than the machine has: it changed
+    /// The command cannot be decoded, or sets a level that the leader does not know: it changed
     /// nothing, on every replica alike.
     Unintelligible,
 }

@@ -29,7 +29,6 @@ use tokio::time::Instant;
 use super::replica::Replica;
 use super::shortages::{FreeSpace, Shortages};
 use super::{Group, GroupDeps, Metrics, RaftHandle};
-use crate::feature_level::Level;
 use crate::machine::{Machine, MachineKind};
 use crate::node_liveness::NodeLiveness;
 use crate::peers::Peers;
@@ -135,12 +134,7 @@ impl Backpressure {
 
     /// Whether a follower must not be sent a snapshot now.
     pub(super) fn holds_back_snapshot(&self, follower: NodeId) -> bool {
-        self.catch_up(follower).is_some_and(|catch_up| {
-            match self.replica.read(Machine::level) >= Level::SEVENTEEN {
-                true => catch_up.only_lacking().waits(),
-                false => catch_up.waits(),
-            }
-        })
+        self.catch_up(follower).is_some_and(|catch_up| catch_up.only_lacking().waits())
     }
 
     /// Whether a full follower has needed a snapshot since the last call.

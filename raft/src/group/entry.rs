@@ -28,8 +28,7 @@ pub type CommittedLeaderId = <LeaderId as RaftLeaderId>::Committed;
 
 type LeaderId = <TypeConfig as RaftTypeConfig>::LeaderId;
 
-/// The version of the encoding. Version 1 differs only in having no level: logs of level 8 use it
-/// for entries that need none.
+/// The version of the encoding.
 const VERSION: u32 = 2;
 
 /// Bytes that are not a valid entry, vote or log id, or are from a newer version.
@@ -173,7 +172,7 @@ fn head(log_id: &LogId) -> EntryRecord {
 /// `InvalidData` with a [`DecodeError`].
 pub fn decode_entry(bytes: Bytes) -> io::Result<Entry> {
     let record = EntryRecord::decode(bytes.clone()).map_err(DecodeError::from)?;
-    if !(1..=VERSION).contains(&record.version) {
+    if record.version != VERSION {
         return Err(DecodeError::Version(record.version).into());
     }
     let log_id = LogId::new_term_index(record.term, record.index);
@@ -308,9 +307,9 @@ mod tests {
         let membership = Membership::new_with_defaults(joint, [NodeId(9)]);
         for payload in [
             EntryPayload::Blank,
-            EntryPayload::Normal(payload(Bytes::from_static(b"batch"), Level::ZERO)),
-            EntryPayload::Normal(payload(Bytes::new(), Level::ZERO)),
-            EntryPayload::Normal(payload(Bytes::from_static(b"batch"), Level::LATEST)),
+            EntryPayload::Normal(payload(Bytes::from_static(b"batch"), Level::FIRST)),
+            EntryPayload::Normal(payload(Bytes::new(), Level::FIRST)),
+            EntryPayload::Normal(payload(Bytes::from_static(b"batch"), Level::NEXT)),
             EntryPayload::Membership(membership),
             EntryPayload::Membership(Membership::default()),
         ] {
@@ -327,7 +326,7 @@ mod tests {
             commands: vec![Bytes::from(vec![7; 1_000]), Bytes::new(), Bytes::from_static(b"x")],
             remember_bytes: 0,
         };
-        for level in [Level::ZERO, Level::LATEST] {
+        for level in [Level::FIRST, Level::NEXT] {
             let encoded = payload(batch.encode_to_vec().into(), level);
             let formed = Payload::formed(batch.clone(), level);
             let bytes = encode_entry(&entry(EntryPayload::Normal(formed.clone())));
@@ -338,7 +337,7 @@ mod tests {
 
     #[test]
     fn decoding_shares_the_payload() {
-        let payload = payload(Bytes::from(vec![7; 1_000]), Level::ZERO);
+        let payload = payload(Bytes::from(vec![7; 1_000]), Level::FIRST);
         let bytes = encode_entry(&entry(EntryPayload::Normal(payload)));
         let range = bytes.as_ptr_range();
         let EntryPayload::Normal(payload) = decode_entry(bytes.clone()).unwrap().payload else {
@@ -349,7 +348,7 @@ mod tests {
 
     #[test]
     fn what_was_read_is_not_encoded_again_unless_it_becomes_another_entry() {
-        let payload = payload(Bytes::from(vec![7; 1_000]), Level::ZERO);
+        let payload = payload(Bytes::from(vec![7; 1_000]), Level::FIRST);
         let bytes = encode_entry(&entry(EntryPayload::Normal(payload)));
         let mut read = decode_entry(bytes.clone()).unwrap();
         assert_eq!(encode_entry(&read).as_ptr(), bytes.as_ptr());

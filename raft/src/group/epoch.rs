@@ -26,7 +26,6 @@ use super::log::LogStore;
 use super::open::{cut_contradiction, load};
 use super::types::{Entry, LeaderId, LogId, Membership, Vote, log_id};
 use super::{Group, GroupDeps, members, wire};
-use crate::feature_level::Level;
 use crate::machine::{Machine, MachineKind, Skip};
 use crate::planted::{Bug, planted};
 use crate::types::{GroupId, NodeId};
@@ -44,18 +43,12 @@ fn first_term(epoch: u64) -> u64 {
 }
 
 /// Has a machine skip the numbers that lost entries may have issued, before it applies `entry`.
-/// `level` is the entry's own: its batch may raise the machine to it and write in one go.
 ///
 /// Only the log decides this, so all replicas skip at the same index. No write or read of the new
 /// epoch can come first, because the epoch's first entry is the change of members.
-pub(super) fn skip_numbers(
-    machine: &mut Machine,
-    before: Option<LogId>,
-    entry: LogId,
-    level: Level,
-) {
-    let before = (machine.level(), before.map_or(0, |id| of_term(*id.leader_id)));
-    let after = (before.0.max(level), of_term(*entry.leader_id));
+pub(super) fn skip_numbers(machine: &mut Machine, before: Option<LogId>, entry: LogId) {
+    let before = before.map_or(0, |id| of_term(*id.leader_id));
+    let after = of_term(*entry.leader_id);
     if let Some(skip) = Skip::between(before, after).filter(|_| !planted(Bug::NumbersReused)) {
         machine.skip_numbers(skip);
     }

@@ -162,9 +162,7 @@ impl RaftLogStorage<TypeConfig> for LogStore {
         Ok(())
     }
 
-    /// The hint counts only if the log has the entry that it names. Logs of earlier versions may
-    /// hold a hint that became durable before its entry, or before a truncation that made room for
-    /// it. What is purged is committed for certain.
+    /// The hint counts only if the log has the entry that it names. Purged entries are committed.
     async fn read_committed(&mut self) -> Result<Option<LogId>, io::Error> {
         let Some(hint) = self.log.committed() else {
             return Ok(None);

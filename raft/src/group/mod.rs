@@ -346,7 +346,7 @@ pub fn propose_error_to(error: &ProposeError) -> pb::ProposeError {
         ProposeError::Stopped => (Reason::Stopped, 0),
         ProposeError::Quarantined => (Reason::Quarantined, 0),
         ProposeError::Bucket => (Reason::Bucket, 0),
-        // Only older nodes forward such a command. This reason keeps them from retrying.
+        // Nodes do not forward such a command. This reason prevents a retry.
         ProposeError::TooLarge => (Reason::Unintelligible, 0),
     };
     pb::ProposeError { reason: reason.into(), leader }

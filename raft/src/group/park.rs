@@ -6,9 +6,8 @@ use std::time::Duration;
 use super::Group;
 use super::entry::{decode_parked, encode_parked};
 use super::types::log_id;
-use crate::feature_level::Level;
+use crate::machine::ParkedMessages;
 use crate::machine::queue::GroupLock;
-use crate::machine::{Machine, ParkedMessages};
 use crate::types::LogIndex;
 use crate::wal::{GroupLog, WalError};
 
@@ -130,10 +129,7 @@ impl Group {
         last: LastEntry,
         messages: ParkedMessages,
     ) -> Result<bool, WalError> {
-        let locks = match self.replica.read(Machine::level) >= Level::FOURTEEN {
-            true => self.group_locks(PARKED_LOCKS_MAX).await,
-            false => Vec::new(),
-        };
+        let locks = self.group_locks(PARKED_LOCKS_MAX).await;
         self.shutdown().await;
         let applied = self.replica.view(|state| state.applied);
         let is_last = |index: LogIndex| index.0 == last.index;

@@ -156,11 +156,11 @@ pub(crate) fn header_from(
 ) -> io::Result<(super::types::SnapshotMeta, Level)> {
     use prost::Message;
     let header = StateHeader::decode(bytes).map_err(|_| malformed("state header"))?;
-    if !(1..=STATE_VERSION).contains(&header.version) {
+    if header.version != STATE_VERSION {
         return Err(io::Error::new(
             io::ErrorKind::Unsupported,
             format!(
-                "state of format {}, this version reads formats up to {STATE_VERSION}",
+                "state of format {}, this version reads format {STATE_VERSION}",
                 header.version
             ),
         ));
@@ -186,8 +186,7 @@ pub(crate) fn header_from(
     Ok((meta, level))
 }
 
-/// The version of [`StateHeader`]. Version 1 differs only in having no level: level 8 uses it for
-/// states whose level is not set yet.
+/// The version of [`StateHeader`].
 const STATE_VERSION: u32 = 2;
 
 #[derive(Clone, PartialEq, prost::Message)]

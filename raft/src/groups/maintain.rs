@@ -13,7 +13,7 @@ use tokio_util::sync::CancellationToken;
 use super::{GroupFault, Groups, UpdateBatch};
 use crate::group::{BudgetTracker, Group, GroupDeps, Pressure};
 use crate::machine::Machine;
-use crate::types::{GroupId, MachineKind};
+use crate::types::GroupId;
 use crate::wal::LogSpace;
 
 /// The interval between checks of log sizes.

@@ -11,7 +11,6 @@ use std::time::Duration;
 use futures::future::join_all;
 
 use super::Groups;
-use crate::feature_level::Level;
 use crate::group::{Group, LastEntry};
 use crate::peers::pb::{self, frame::Body};
 use crate::types::{GroupId, NodeId};
@@ -92,10 +91,8 @@ impl Groups {
     }
 }
 
-/// Whether a group may be parked although an absent replica lacks entries. From level 9 on, a node
+/// Whether a group may be parked although an absent replica lacks entries. A node
 /// that returns finds its outdated parked replicas and opens them.
 fn may_leave_behind(group: &Group) -> bool {
-    group.replica().read(|machine| {
-        machine.level() >= Level::NINE && machine.stored_bytes() <= LEFT_BEHIND_BYTES_MAX
-    })
+    group.replica().read(|machine| machine.stored_bytes() <= LEFT_BEHIND_BYTES_MAX)
 }

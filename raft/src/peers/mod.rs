@@ -88,7 +88,7 @@ impl Peers {
         Arc::new(Peers {
             env,
             me,
-            required: Arc::new(AtomicU32::new(Level::OLDEST.0)),
+            required: Arc::new(AtomicU32::new(Level::FIRST.0)),
             state: RwLock::default(),
         })
     }

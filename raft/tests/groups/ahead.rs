@@ -1,11 +1,11 @@
-//! A group whose time is ahead of the clocks, as a leader of an older version may have left it.
+//! A group whose time is ahead of the clocks.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use raft::command::queue::{
-    Acknowledge, Configure, Delivered, QueueAnswer, QueueOp, Receive, Received, SetLevel,
+    Acknowledge, Configure, Delivered, QueueAnswer, QueueOp, Receive, Received,
 };
 use raft::env::{Clock, Env, Uptime};
 use raft::group::Group;
@@ -89,10 +89,6 @@ async fn tick(group: &Group) {
     propose(group, QueueOp::Acknowledge(Acknowledge::default())).await;
 }
 
-async fn set_level(group: &Group) {
-    propose(group, QueueOp::SetLevel(SetLevel { to: 9 })).await;
-}
-
 async fn receive(group: &Group) -> Vec<Delivered> {
     let receive = Receive { max: 10, visibility_ms: VISIBILITY_MS, ..Receive::default() };
     match propose(group, QueueOp::Receive(receive)).await {
@@ -118,7 +114,6 @@ async fn a_group_that_is_ahead_goes_on_and_loses_nothing() {
     let world = World::new();
     let groups = world.start();
     let group = poisoned(&world, &groups).await;
-    set_level(&group).await;
     send(&group, 10).await;
     assert_eq!(receive(&group).await.len(), 1);
     let begun = latest(&group);
@@ -150,7 +145,6 @@ async fn it_goes_on_from_the_last_stamp_after_a_restart() {
     let world = World::new();
     let groups = world.start();
     let group = poisoned(&world, &groups).await;
-    set_level(&group).await;
     tick(&group).await;
     world.pass(10_000);
     tick(&group).await;

@@ -9,6 +9,7 @@ use raft::feature_level::Level;
 use raft::machine::Machine;
 use raft::quarantine::Cause;
 use raft::store::MemoryStore;
+use raft::types::NodeId;
 
 use crate::groups::cluster::{
     GROUP, NODES, Node, caught_up, introduce, open, open_led, start, start_in, stop,
@@ -17,32 +18,32 @@ use crate::groups::node::{TIMEOUT, configure, options, propose, send};
 use crate::groups::proxy::Proxy;
 use crate::groups::simulated;
 
-/// A node that acts as a binary that knows level 8 only.
-async fn start_old(dir: &Path, store: Arc<MemoryStore>) -> Node {
-    let env = Env { level: Level::EIGHT, ..simulated::env() };
-    start_in(env, NODES[2], dir, store, options()).await
+/// A node that acts as the next release.
+async fn start_next(node: NodeId, dir: &Path, store: Arc<MemoryStore>) -> Node {
+    let env = Env { level: Level::NEXT, ..simulated::env() };
+    start_in(env, node, dir, store, options()).await
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_replica_stops_before_an_entry_that_its_node_does_not_know() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
-    let start_new = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
+    let start_new =
+        |at: usize| start_next(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
     let store = Arc::new(MemoryStore::default());
     let (one, two) = tokio::join!(start_new(0), start_new(1));
-    let three = start_old(dirs[2].path(), store.clone()).await;
+    let three = start(NODES[2], dirs[2].path(), store.clone()).await;
     introduce(&[&one, &two, &three]);
     let way = Proxy::to(&three.address).await;
     one.peers.set_address(NODES[2], &way.address);
     let [leader, second, third] = open_led([&one, &two, &three]).await;
-    propose(&leader, QueueOp::SetLevel(SetLevel { to: 8 })).await;
     configure(&leader).await;
     send(&leader, 100).await;
     let caught_up_to = leader.progress().applied;
     let follows = tokio::time::timeout(TIMEOUT, third.wait_applied(caught_up_to));
     follows.await.unwrap().unwrap();
-    assert_eq!(third.replica().read(Machine::level), Level::EIGHT);
+    assert_eq!(third.replica().read(Machine::level), Level::LATEST);
 
-    propose(&leader, QueueOp::SetLevel(SetLevel { to: 9 })).await;
+    propose(&leader, QueueOp::SetLevel(SetLevel { to: Level::NEXT.0 })).await;
     send(&leader, 100).await;
     let stops = async {
         while third.fault().is_none() {
@@ -54,7 +55,7 @@ async fn a_replica_stops_before_an_entry_that_its_node_does_not_know() {
     let broken = three.groups.quarantine_of(GROUP).unwrap().broken;
     assert_eq!((broken.cause, broken.index), (Cause::Level, Some(caught_up_to)));
     let expected = format!(
-        "entry {caught_up_to} of the log of {GROUP} has level 9, and this node knows levels up to 8"
+        "entry {caught_up_to} of the log of {GROUP} has level 2, and this node knows levels up to 1"
     );
     assert!(broken.reason.contains(&expected), "{}", broken.reason);
     assert_eq!(third.progress().applied, caught_up_to);
@@ -64,13 +65,13 @@ async fn a_replica_stops_before_an_entry_that_its_node_does_not_know() {
     stop(three).await;
     // As the end of its process would do.
     way.cut();
-    let three = start(NODES[2], dirs[2].path(), store).await;
+    let three = start_next(NODES[2], dirs[2].path(), store).await;
     introduce(&[&one, &two, &three]);
     let third = open(&three).await.unwrap();
     caught_up(&third, &leader, 2).await;
     caught_up(&second, &leader, 2).await;
     let digests = [&leader, &second, &third]
         .map(|group| group.replica().read(|machine| (machine.level(), machine.digest())));
-    assert_eq!(digests[0].0, Level::NINE);
+    assert_eq!(digests[0].0, Level::NEXT);
     assert_eq!(digests, [digests[0]; 3]);
 }

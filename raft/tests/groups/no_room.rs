@@ -84,11 +84,7 @@ impl Three {
     async fn third(&self) -> Node {
         let mut env = simulated::env();
         env.disk = Arc::new(self.disk.clone());
-        let level = env.level;
-        let node =
-            start_in(env, NODES[2], self.dirs[2].path(), self.store.clone(), options()).await;
-        node.peers.require_level(level);
-        node
+        start_in(env, NODES[2], self.dirs[2].path(), self.store.clone(), options()).await
     }
 }
 

@@ -56,7 +56,6 @@ pub(crate) fn start_in(
 ) -> Arc<Groups> {
     let peers = Peers::new(env.clone(), ME);
     peers.set_cluster("test");
-    peers.require_level(env.level);
     Groups::start(env, dir, || Ok(store), peers, options).unwrap()
 }
 

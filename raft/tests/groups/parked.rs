@@ -3,9 +3,8 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use raft::command::queue::{QueueOp, Send, SendEntry, SetLevel};
+use raft::command::queue::{QueueOp, Send, SendEntry};
 use raft::env::{Clock, Env};
-use raft::feature_level::Level;
 use raft::group::LastEntry;
 use raft::store::MemoryStore;
 use raft::types::Millis;
@@ -34,7 +33,6 @@ async fn a_node_without_the_time_does_not_say_whether_a_delay_has_ended() {
     let env = Env { clock: clock.clone(), ..Env::real().unwrap() };
     let groups = start_in(env, dir.path(), Arc::new(MemoryStore::default()), options());
     let group = open(&groups, 1).await;
-    propose(&group, QueueOp::SetLevel(SetLevel { to: Level::LATEST.0 })).await;
     configure(&group).await;
     let entries =
         vec![SendEntry { body: "later".into(), delay_ms: DELAY_MS, ..SendEntry::default() }];

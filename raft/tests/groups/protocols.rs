@@ -34,7 +34,7 @@ fn caller(level: Level, cluster: &str) -> Arc<Peers> {
 
 #[tokio::test(start_paused = true)]
 async fn links_are_direct_between_all_levels() {
-    let (new, old) = (Level::LATEST, Level::EIGHT);
+    let (new, old) = (Level::NEXT, Level::LATEST);
     for (from, to) in [(new, new), (new, old), (old, new)] {
         let (_node, proxy, _dir) = callee(to).await;
         let peers = caller(from, "test");
@@ -49,16 +49,13 @@ async fn links_are_direct_between_all_levels() {
 
 #[tokio::test(start_paused = true)]
 async fn a_rejected_link_stays_down() {
-    let ([_, second, third], future) = (NODES, Level(Level::LATEST.0 + 1));
+    let ([_, second, third], future) = (NODES, Level::NEXT);
     let latest = Level::LATEST;
     for (cluster, meant, required_there, required_here, [there, here]) in [
         ("other", second, latest, latest, [latest; 2]),
         ("test", third, latest, latest, [latest; 2]),
         ("test", second, future, latest, [latest; 2]),
         ("test", second, latest, future, [latest; 2]),
-        // The oldest level is required before a cluster has any.
-        ("test", second, Level::ZERO, Level::ZERO, [Level(7), latest]),
-        ("test", second, Level::ZERO, Level::ZERO, [latest, Level(7)]),
     ] {
         let (node, proxy, _dir) = callee(there).await;
         node.peers.require_level(required_there);

@@ -118,6 +118,6 @@ fn entry(index: u64) -> Bytes {
     use raft::group::types::Payload;
     encode_entry(&Entry {
         log_id: LogId::new_term_index(1, index),
-        payload: EntryPayload::Normal(Payload::new(Bytes::from(vec![7; 100]), Level::ZERO)),
+        payload: EntryPayload::Normal(Payload::new(Bytes::from(vec![7; 100]), Level::FIRST)),
     })
 }

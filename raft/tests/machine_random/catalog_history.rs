@@ -23,7 +23,7 @@ pub(crate) struct History {
     now: u64,
     last: Option<Bytes>,
     fresh: usize,
-    /// Whether the catalog is at level 10, and gets transactions too.
+    /// Whether the catalog gets transactions too.
     has_transactions: bool,
     /// The next operations, last first.
     opening: Vec<CatalogOp>,
@@ -42,16 +42,8 @@ impl History {
     }
 
     pub(crate) fn with_transactions(seed: u64) -> History {
-        let register = CatalogOp::RegisterNode(NodeRecord {
-            node_id: 9,
-            version: "0.2.0+level.10".to_owned(),
-            ..NodeRecord::default()
-        });
-        History {
-            has_transactions: true,
-            opening: vec![CatalogOp::RaiseLevel(RaiseLevel { to: 10 }), register],
-            ..History::new(seed)
-        }
+        let register = CatalogOp::RegisterNode(NodeRecord { node_id: 9, ..NodeRecord::default() });
+        History { has_transactions: true, opening: vec![register], ..History::new(seed) }
     }
 
     pub(crate) fn next_batch(&mut self) -> Batch {
@@ -96,7 +88,7 @@ impl History {
                 incarnation: Bytes::from(vec![self.random.below(2) as u8]),
                 peer_address: format!("h:{}", self.random.below(3)),
                 zone: format!("z{}", self.random.below(3)),
-                version: "0.2.0+level.8".to_owned(),
+                version: "0.2.0+level.2".to_owned(),
                 ..NodeRecord::default()
             }),
             2..6 => CatalogOp::CreateResource(CreateResource {
@@ -206,7 +198,7 @@ impl History {
                 node: self.random.chance(90).then(|| NodeRecord {
                     node_id,
                     incarnation: Bytes::from(vec![self.random.below(9) as u8]),
-                    version: "0.2.0+level.8".to_owned(),
+                    version: "0.2.0+level.2".to_owned(),
                     ..NodeRecord::default()
                 }),
                 above: self.random.below(6),
@@ -220,7 +212,7 @@ impl History {
                 group_id: self.random.below(40),
                 version: self.random.below(4),
             }),
-            12 => CatalogOp::RaiseLevel(RaiseLevel { to: 8 }),
+            12 => CatalogOp::RaiseLevel(RaiseLevel { to: 2 }),
             13 => CatalogOp::RecoverGroup(RecoverGroup {
                 group_id: self.random.below(40),
                 version: self.random.below(4),

@@ -1,12 +1,11 @@
 //! Random commands to a group of items.
 
 use bytes::Bytes;
+use raft::command::Batch;
 use raft::command::items::{
     Item, ItemWrite, ItemsAnswer, ItemsCommand, ItemsOp, ItemsReply, PutItem, ReadItems,
     RemoveItem, WriteItems,
 };
-use raft::command::{Batch, set_level};
-use raft::feature_level::Level;
 use raft::machine::Reply;
 
 use crate::machine_random::random::Random;
@@ -27,12 +26,7 @@ impl History {
         self.now += self.random.below(20_000);
         let commands = (0..1 + self.random.below(5)).map(|_| ItemsCommand::encoded(self.op()));
         let commands: Vec<Bytes> = commands.collect();
-        Batch {
-            now_ms: self.now,
-            seed: self.random.bits(),
-            commands: [vec![set_level(Level::LATEST)], commands].concat(),
-            ..Batch::default()
-        }
+        Batch { now_ms: self.now, seed: self.random.bits(), commands, ..Batch::default() }
     }
 
     pub(crate) fn learn(&mut self, reply: &Reply) {

@@ -6,7 +6,7 @@ use prost::Message;
 use raft::command::Batch;
 use raft::command::queue::{
     ChangeVisibility, Configure, Delete, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receipt,
-    Receive, Received, Send, SendEntry, SetLevel, VisibilityEntry,
+    Receive, Received, Send, SendEntry, VisibilityEntry,
 };
 use raft::machine::{Machine, MachineKind};
 
@@ -85,13 +85,12 @@ fn standard_queues_lose_nothing() {
 }
 
 /// The same on a FIFO queue: in each group the first deletions are in the order of sending, and no
-/// message is handed out while an earlier receive holds one before it; none at all without a level.
+/// message is handed out while an earlier receive holds one before it.
 #[test]
 fn fifo_groups_keep_their_order_and_lock() {
-    for (seed, level) in SEEDS.flat_map(|seed| [(seed, 0), (seed, 8)]) {
+    for seed in SEEDS {
         let mut random = Random(seed);
         let mut machine = new_queue(true);
-        apply(&mut machine, 1, QueueOp::SetLevel(SetLevel { to: level }));
         for number in 0..300 {
             let entry = SendEntry {
                 body: number.to_string().into(),
@@ -118,8 +117,8 @@ fn fifo_groups_keep_their_order_and_lock() {
                 let group = message.group;
                 let others = earlier.get(&group).into_iter().flat_map(BTreeMap::keys);
                 let first = others.min().copied().unwrap_or(u64::MAX);
-                let is_free = first == u64::MAX || level == 8 && receipt.sequence < first;
-                assert!(is_free, "seed {seed}, level {level}: {group} is locked by {first}");
+                let is_free = first == u64::MAX || receipt.sequence < first;
+                assert!(is_free, "seed {seed}: {group} is locked by {first}");
                 before_others += usize::from(first < u64::MAX);
                 let holds = held.entry(group.clone()).or_default();
                 holds.insert(receipt.sequence, now + VISIBILITY_MS);
@@ -137,11 +136,8 @@ fn fifo_groups_keep_their_order_and_lock() {
             }
             assert!(now < 10_000_000, "seed {seed}: messages are missing");
         }
-        assert!(
-            done.values().all(|group| group.is_sorted()),
-            "seed {seed}, level {level}: {done:?}"
-        );
-        assert_eq!(before_others > 0, level == 8, "seed {seed}, level {level}");
+        assert!(done.values().all(|group| group.is_sorted()), "seed {seed}: {done:?}");
+        assert!(before_others > 0, "seed {seed}");
     }
 }
 

@@ -47,7 +47,7 @@ impl History {
             true => self.random.below(1_000_000),
             false => self.random.below(10_000),
         };
-        let mut commands = vec![set_level(Level::LATEST)];
+        let mut commands = vec![set_level(Level::NEXT)];
         for _ in 0..1 + self.random.below(4) {
             let invocation = self.invocation();
             let op = Some(self.op());

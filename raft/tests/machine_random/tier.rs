@@ -14,9 +14,8 @@ use raft::command::shard::{Configure, ReadRecords, RecordEntry, ShardCommand, Sh
 use raft::command::video::{
     Append, Close, Fragment, List, ReadPart, Select, VideoCommand, VideoOp, VideoReply,
 };
-use raft::command::{Batch, set_level, topic};
+use raft::command::{Batch, topic};
 use raft::env::real::StdDisk;
-use raft::feature_level::Level;
 use raft::machine::tier::{ObjectId, Objects, Policy};
 use raft::machine::{FromFiles, Machine, MachineKind, Reply, Row, Skip};
 use raft::store::{BlobOptions, BlobStore, MemoryStore};
@@ -61,7 +60,6 @@ fn for_seeds(kind: MachineKind, object_bytes: u64, history: impl Fn(u64, &mut Tw
             remote_reads: 0,
         };
         twins.checkpoint(true);
-        twins.command(1_000, set_level(Level::LATEST));
         history(seed, &mut twins);
         twins.command(1 << 40, twins.objects().fence());
         assert_eq!((twins.bucket.len(), twins.objects().bytes()), (0, 0));
@@ -149,7 +147,7 @@ impl Twins {
     }
 
     fn recover(&mut self) {
-        let skip = Skip::between((Level::LATEST, 0), (Level::LATEST, 1)).unwrap();
+        let skip = Skip::between(0, 1).unwrap();
         self.plain.skip_numbers(skip);
         self.tiered.skip_numbers(skip);
     }

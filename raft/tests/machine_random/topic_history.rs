@@ -42,7 +42,7 @@ impl History {
             true => 24 * 60 * 60 * 1000 * self.random.below(25),
             false => self.random.below(20_000),
         };
-        let mut commands = vec![set_level(Level::LATEST)];
+        let mut commands = vec![set_level(Level::NEXT)];
         for _ in 0..1 + self.random.below(4) {
             let invocation = Bytes::from(self.random.bits().to_be_bytes().repeat(2));
             let op = Some(self.op());

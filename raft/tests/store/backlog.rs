@@ -7,7 +7,7 @@ use prost::Message as _;
 use raft::command::Batch;
 use raft::command::queue::{
     Configure, Delete, Expire, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receive, Send,
-    SendEntry, SetLevel,
+    SendEntry,
 };
 use raft::env::real::StdDisk;
 use raft::machine::queue::Queue;
@@ -26,7 +26,7 @@ struct Replica {
 }
 
 impl Replica {
-    fn new(fifo: bool, level: u32) -> Replica {
+    fn new(fifo: bool) -> Replica {
         let directory = tempfile::tempdir().unwrap();
         let options = BlobOptions { bytes_min: 1, file_bytes: 400_000, ..BlobOptions::default() };
         let rows = Arc::new(MemoryStore::default());
@@ -39,7 +39,6 @@ impl Replica {
         let settings =
             Configure { version: 1, fifo, retention_ms: RETENTION_MS, ..Configure::default() };
         replica.write(Delta::whole(Vec::new()));
-        replica.apply(None, QueueOp::SetLevel(SetLevel { to: level }));
         replica.apply(None, QueueOp::Configure(settings));
         replica
     }
@@ -114,7 +113,7 @@ fn every_kind_of_backlog_becomes_cold_and_is_delivered_in_order() {
         (false, "tenant", false, 20),
         (true, "group", false, 20),
     ] {
-        let mut replica = Replica::new(fifo, 17);
+        let mut replica = Replica::new(fifo);
         for batch in 0..MESSAGES / 10 {
             replica.apply(None, send(batch, group, is_delayed));
         }
@@ -157,7 +156,7 @@ fn every_kind_of_backlog_becomes_cold_and_is_delivered_in_order() {
 
 #[test]
 fn an_idle_backlog_drops_its_replies_and_then_its_messages() {
-    let mut replica = Replica::new(false, 17);
+    let mut replica = Replica::new(false);
     for batch in 0..13_000 {
         assert_eq!(replica.queue().wants_checkpoint(), batch * 10 > 65_536);
         replica.apply(Some(batch.into()), send(batch, "", false));
@@ -182,7 +181,7 @@ fn an_idle_backlog_drops_its_replies_and_then_its_messages() {
 
 #[test]
 fn a_load_reads_only_the_last_list_of_a_file() {
-    let mut replica = Replica::new(false, 17);
+    let mut replica = Replica::new(false);
     for batch in 0..300 {
         replica.apply(None, send(batch, "", true));
     }
@@ -201,11 +200,9 @@ fn a_load_reads_only_the_last_list_of_a_file() {
 
 #[test]
 fn a_retried_batch_gets_its_first_reply_from_a_short_entry() {
-    for (level, bytes) in [(16, 360), (17, 120)] {
-        let mut replica = Replica::new(false, level);
-        let first = replica.apply(Some(1), send(0, "", false));
-        assert_eq!(replica.machine.remembered().bytes, bytes);
-        replica.restart();
-        assert_eq!(replica.apply(Some(1), send(0, "", false)), first);
-    }
+    let mut replica = Replica::new(false);
+    let first = replica.apply(Some(1), send(0, "", false));
+    assert_eq!(replica.machine.remembered().bytes, 120);
+    replica.restart();
+    assert_eq!(replica.apply(Some(1), send(0, "", false)), first);
 }

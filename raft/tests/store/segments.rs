@@ -6,7 +6,6 @@ use raft::command::Batch;
 use raft::command::shard::{Configure, PutRecords, RecordEntry, ShardCommand, ShardOp};
 use raft::env::real::StdDisk;
 use raft::env::{Disk, Waker, Workers};
-use raft::feature_level::Level;
 use raft::machine::{LogEntry, Skip};
 use raft::types::LogIndex;
 use raft::wal::{Retention, Wal, WalOptions};
@@ -138,7 +137,7 @@ impl Shard {
 
     /// Seals the open block early, as a recovery does. The header has the checksum of all rows.
     fn checkpoint(&mut self, node: &Node) -> Outcome {
-        self.machine.skip_numbers(Skip::between((Level::NINE, 0), (Level::NINE, 1)).unwrap());
+        self.machine.skip_numbers(Skip::between(0, 1).unwrap());
         let header = [&[self.durable + 1][..], &checksum(&self.machine)?].concat();
         let mut delta = self.machine.take_delta();
         delta.clear = self.durable == 0;

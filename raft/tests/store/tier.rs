@@ -1,8 +1,7 @@
 //! The memory of a full shard's year in a bucket: 33 TB, in objects of 64 MiB.
 
+use raft::command::Batch;
 use raft::command::shard::{Configure, PutRecords, RecordEntry, ShardCommand, ShardOp};
-use raft::command::{Batch, set_level};
-use raft::feature_level::Level;
 use raft::machine::tier::Policy;
 use raft::machine::{FromFiles, Skip};
 use raft::types::Millis;
@@ -54,13 +53,12 @@ fn shard_with(objects: u64) -> Machine {
     };
     let settings =
         Configure { version: 1, retention_ms: YEAR_OBJECTS * OBJECT_MS, ..Configure::default() };
-    apply(&mut shard, 1_800_000_000_000, set_level(Level::LATEST));
-    apply(&mut shard, 0, ShardCommand::own(ShardOp::Configure(settings)));
+    apply(&mut shard, 1_800_000_000_000, ShardCommand::own(ShardOp::Configure(settings)));
     let put = ShardCommand::own(ShardOp::Put(PutRecords { entries: vec![RecordEntry::default()] }));
     let policy = Policy { local: Millis(0), wait: Millis(0), object_bytes: 1 };
     for nonce in 0..objects {
         apply(&mut shard, OBJECT_MS, put.clone());
-        shard.skip_numbers(Skip::between((Level::LATEST, 0), (Level::LATEST, 1)).unwrap());
+        shard.skip_numbers(Skip::between(0, 1).unwrap());
         let mut upload = shard.due_upload(&policy, shard.now(), nonce, None).unwrap();
         let blocks = upload.next_blocks().unwrap();
         upload.encode(blocks.read().unwrap());

@@ -1,13 +1,12 @@
 //! The blocks of a video stream, which are stored in runs.
 
 use prost::Message as _;
+use raft::command::Batch;
 use raft::command::shard::Configure;
 use raft::command::video::{Close, Fragment, ReadPart, VideoCommand, VideoOp, VideoReply};
-use raft::command::{Batch, set_level};
 use raft::env::Disk;
 use raft::env::encryption::Cipher;
 use raft::env::real::StdDisk;
-use raft::feature_level::Level;
 use raft::machine::{FromFiles, Position};
 
 use super::disk::{CrashDisk, End};
@@ -32,9 +31,6 @@ impl Camera {
             now_ms: 1_800_000_000_000,
             reserved: 0,
         };
-        camera
-            .machine
-            .apply(&Batch { commands: vec![set_level(Level::SIXTEEN)], ..Batch::default() });
         camera.apply(VideoOp::Configure(Configure {
             version: 1,
             retention_ms: fragments * FRAGMENT_MS,

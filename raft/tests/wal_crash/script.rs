@@ -117,7 +117,7 @@ impl Script {
             let payload = vec![self.dice.below(256) as u8; least + self.dice.below(3_000) as usize];
             bodies.push(encode_entry(&Entry {
                 log_id: log_id(self.term, index),
-                payload: EntryPayload::Normal(Payload::new(Bytes::from(payload), Level::ZERO)),
+                payload: EntryPayload::Normal(Payload::new(Bytes::from(payload), Level::FIRST)),
             }));
         }
         said.entries.extend((first..).zip(bodies.iter().cloned()));

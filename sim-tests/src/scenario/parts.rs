@@ -8,7 +8,7 @@ use raft::feature_level::Level;
 use super::Scenario;
 use crate::faults::FAULTS;
 use crate::faults::ruin::RUIN;
-use crate::faults::upgrade::{Before, UPGRADE};
+use crate::faults::upgrade::{UPGRADE, old_nodes};
 use crate::services::{Allowance, Setting, WORKLOADS, YEAR};
 use crate::stage::{Cluster, LIVE_SEGMENTS};
 use crate::world::{Bucket, MemoryStore};
@@ -61,28 +61,17 @@ impl Scenario {
 
     /// The level that a node begins at.
     pub(crate) fn first_level(&self, node: u64) -> Level {
-        let before = self.before_upgrade();
-        let before = before.filter(|before| before.nodes.contains(&node));
-        before.map_or(Level::LATEST, |before| before.level)
+        let mut schedule = self.schedule.iter();
+        match schedule.find(|occurrence| FAULTS[occurrence.fault].name == UPGRADE.name) {
+            Some(upgrade) if !old_nodes(self.nodes, &upgrade.rng).contains(&node) => Level::NEXT,
+            _ => Level::LATEST,
+        }
     }
 
-    /// Keeps one client, and the faults after which the cluster surely reaches the latest level.
-    /// The client's idempotent producer needs level 15 from the start.
+    /// Keeps one client, and the faults that a cluster survives.
     pub(super) fn fit_to_year(&mut self) {
         self.clients.truncate(1);
-        let mut faults = self.schedule.iter().map(|occurrence| FAULTS[occurrence.fault].name);
-        let may_upgrade = !faults.any(|name| ["wipe", "rot", "lost_checkpoint"].contains(&name))
-            && self.before_upgrade().is_some_and(|before| before.level >= Level::FIFTEEN);
-        self.schedule.retain(|occurrence| {
-            let name = FAULTS[occurrence.fault].name;
-            name != RUIN.name && (name != UPGRADE.name || may_upgrade)
-        });
-    }
-
-    fn before_upgrade(&self) -> Option<Before> {
-        let mut schedule = self.schedule.iter();
-        let upgrade = schedule.find(|occurrence| FAULTS[occurrence.fault].name == UPGRADE.name)?;
-        Some(Before::draw(self.nodes, &upgrade.rng))
+        self.schedule.retain(|occurrence| FAULTS[occurrence.fault].name != RUIN.name);
     }
 
     /// When most nodes lose their disks, if they do. The run ends with its load then, and rules of

@@ -9,7 +9,7 @@ use std::time::Duration;
 use anyhow::{Result, bail, ensure};
 use futures::future::try_join;
 use serde_json::{Value, json};
-use tokio::time::{sleep, timeout};
+use tokio::time::sleep;
 
 use super::s3::{done, text};
 use super::sqs::SQS;
@@ -58,11 +58,6 @@ async fn run(context: Context) -> Result<()> {
     let is_fifo = rng.percent(50);
     let (url, from) = create_queue(context, "from", is_fifo).await?;
     let (_, to) = create_queue(context, "to", is_fifo).await?;
-    // An older node that never returns keeps the cluster below level 14.
-    let patience = context.setting.load_end.saturating_sub(now()) + Duration::from_secs(30);
-    if timeout(patience, await_level(context, &from)).await.is_err() {
-        return Ok(());
-    }
     let (mut ledger, mut round) = (Ledger::new(), 0);
     while context.loading() || round < ROUNDS_MIN {
         round += 1;
@@ -189,11 +184,4 @@ async fn create_queue(context: &Context, role: &str, is_fifo: bool) -> Result<(S
     let reply = done(context, &QUEUES, "CreateQueue", context.with_key("sqs", input)).await?;
     let arn = format!("arn:aws:sqs:us-east-1:000000000000:{name}");
     Ok((text(&reply["QueueUrl"]).to_owned(), arn))
-}
-
-async fn await_level(context: &Context, arn: &str) {
-    let input = json!({"Arn": arn, "Messages": [{"Handle": "0-0-0"}]});
-    while done(context, &ADMIN, "DeleteMessages", input.clone()).await.is_err() {
-        sleep(Duration::from_millis(500)).await;
-    }
 }

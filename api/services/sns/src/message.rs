@@ -87,14 +87,6 @@ impl Published {
         texts.map_or(&self.body, |texts| texts.text(protocol))
     }
 
-    /// All bodies that subscribers may get.
-    pub(super) fn texts(&self) -> Vec<&Bytes> {
-        match &self.structure {
-            Some(texts) => texts.all().collect(),
-            None => vec![&self.body],
-        }
-    }
-
     /// The second step of validation: against the topic. On FIFO topics the message then has a
     /// group and a deduplication id.
     ///

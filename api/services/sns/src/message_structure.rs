@@ -51,12 +51,6 @@ impl ByProtocol {
         (self.default, others.map(|(key, other)| (key, text(other))).collect())
     }
 
-    /// All bodies.
-    pub(super) fn all(&self) -> impl Iterator<Item = &Bytes> {
-        std::iter::once(&self.default).chain(self.others.values())
-    }
-
-
     /// The body for a protocol.
     pub fn text(&self, protocol: Protocol) -> &Bytes {
         self.text_for(protocol.as_str())

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use anyhow::{Context, anyhow, ensure};
+use anyhow::{Context, anyhow};
 use bytes::Bytes;
 use futures::future::join_all;
 use node_cluster::admin::backup::MESSAGE_BYTES_MAX;
@@ -62,18 +62,6 @@ impl Nodes {
         let about = nodes.first(&servers, describe).await;
         nodes.about = about.context("no node answers; --server selects another")?;
         Ok(nodes)
-    }
-
-    /// Waits for a feature level, which a new cluster sets in its first seconds.
-    pub(super) async fn require_level(&self, needed: u32) -> anyhow::Result<()> {
-        retry(async || {
-            let level = self.any(async |node| self.describe(node, 0).await).await?.level;
-            let problem = format!("the cluster is at feature level {level}, but needs {needed}");
-            ensure!(level > 0, Transient(problem));
-            ensure!(level >= needed, problem);
-            Ok(())
-        })
-        .await
     }
 
     pub(super) async fn describe(&self, node: &str, group: u64) -> anyhow::Result<Description> {

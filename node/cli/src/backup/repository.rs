@@ -23,7 +23,8 @@ use serde::{Deserialize, Serialize};
 use super::Shared;
 use super::storage::Storage;
 
-const FORMAT: u32 = 1;
+/// Raise it with each change to the format of a backup or of its rows.
+const FORMAT: u32 = 2;
 const SETTINGS: &str = "millrace.json";
 pub(super) const PROGRESS: &str = "progress";
 /// The size of an object with rows. A node puts payloads into files only if it gets enough at once.
@@ -36,6 +37,12 @@ const OF_MANIFEST: Context = Context(Purpose::Backup, [1; 4]);
 struct Settings {
     format: u32,
     key: Option<WrappedKey>,
+}
+
+/// The field that the settings of every format have.
+#[derive(Deserialize)]
+struct Format {
+    format: u32,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -63,6 +70,16 @@ impl Repository {
         };
         let keys = flags.key_file.as_deref().map(MasterKeys::read).transpose();
         let keys = keys.context("--key-file cannot be used")?;
+        // This comes first, because locking writes to the directory.
+        if let Some(bytes) = storage.get(SETTINGS).await? {
+            let Format { format } = serde_json::from_slice(&bytes).context(SETTINGS)?;
+            ensure!(
+                format == FORMAT,
+                "{location} has backups of format {format}, and this version of Millrace reads only \
+                 format {FORMAT}: use the version that wrote them, or another location; nothing \
+                 was changed"
+            );
+        }
         let lock = writes.then(|| storage.prepare(&["data", "backups"])).transpose()?;
         let found = storage.get(SETTINGS).await?;
         let mut settings = match &found {
@@ -74,7 +91,6 @@ impl Repository {
                 Settings { format: FORMAT, key: keys.as_ref().map(MasterKeys::generate) }
             }
         };
-        ensure!(settings.format == FORMAT, "{location} needs a newer version of Millrace");
         let cipher = match (&keys, &mut settings.key) {
             (None, None) => Cipher::default(),
             (None, Some(_)) => bail!("{location} is encrypted; pass --key-file"),

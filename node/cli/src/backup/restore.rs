@@ -105,7 +105,6 @@ pub(crate) async fn resume(env: &Env, server: &str) -> anyhow::Result<()> {
     let mut command = Restore::default();
     command.set_stage(RestoreStage::Resumed);
     let nodes = Nodes::connect(env.clone(), server).await?;
-    nodes.require_level(raft::feature_level::Level::SEVENTEEN.0).await?;
     enter(&nodes, &command).await
 }
 
@@ -150,7 +149,8 @@ impl Source {
             self.check_tier(nodes).await?;
         }
         let records = self.records().await?;
-        nodes.require_level(self.manifest.level).await?;
+        let (level, needed) = (nodes.about.level, self.manifest.level);
+        ensure!(level >= needed, "the cluster is at feature level {level}, but needs {needed}");
         let mut command = Restore {
             stage: RestoreStage::Loading.into(),
             backup: name.to_owned(),

@@ -20,7 +20,6 @@ use node_cluster::admin::backup::pb::Manifest;
 use prost::Message;
 use raft::command::catalog::{ResourceRecord, ResourceType};
 use raft::env::Env;
-use raft::feature_level::Level;
 use raft::machine::catalog::Catalog;
 use raft::peers::Throttle;
 use raft::types::GroupId;
@@ -100,7 +99,6 @@ pub(crate) async fn backup(env: &Env, mut flags: BackupFlags) -> anyhow::Result<
 
 async fn connect(env: &Env, flags: &BackupFlags) -> anyhow::Result<Nodes> {
     let nodes = Nodes::connect(flags.shared.proof.bring(env)?, &flags.shared.server).await?;
-    nodes.require_level(Level::SEVENTEEN.0).await?;
     ensure!(!nodes.about.is_loading, "the cluster is waiting for a restore");
     let all = nodes.describe_all(&nodes.about.members, GroupId::CATALOG.0).await;
     let is_encrypted = nodes.about.is_encrypted || all.iter().any(|node| node.is_encrypted);

@@ -28,7 +28,6 @@ use raft::peers::pb::{HelloReply, HelloRequest};
 use raft::types::NodeId;
 
 use super::blockers::Blockers;
-use super::feature_levels::check_peer;
 use super::handshake_client::{Answer, greet, greet_all, hello};
 use super::identity::{Founder, Identity};
 
@@ -93,7 +92,6 @@ async fn look_around(
         if record.incarnation == me.incarnation {
             continue;
         }
-        check_peer(&record)?;
         if record.node_id == me.node_id && (!config.renumber || reply.cluster.is_empty()) {
             anyhow::bail!(
                 "{address} also claims to be node {}; every node needs a unique id",

@@ -49,21 +49,6 @@ pub(crate) fn own_version(level: Level) -> String {
     version.to_string()
 }
 
-/// Rejects a peer that is older than every level of this version. The catalog cannot do that while
-/// a cluster is bootstrapped, because it has no level yet.
-pub(crate) fn check_peer(peer: &NodeRecord) -> anyhow::Result<()> {
-    anyhow::ensure!(
-        peer.level() >= Level::OLDEST,
-        "node {} at {} knows levels up to {}, and this version of Millrace needs level {}: run a \
-         newer version there",
-        peer.node_id,
-        peer.peer_address,
-        peer.level(),
-        Level::OLDEST
-    );
-    Ok(())
-}
-
 /// Dependencies of the task that raises feature levels.
 pub(crate) struct Levels {
     /// The catalog client.
@@ -142,7 +127,7 @@ fn due(catalog: &CatalogView) -> Option<Level> {
         return None;
     }
     if planted(Bug::LevelTooEarly) {
-        return (catalog.read(|c| c.level()) < Level::LATEST).then_some(Level::LATEST);
+        return (catalog.read(|c| c.level()) < Level::NEXT).then_some(Level::NEXT);
     }
     let (voters, learners) = catalog.group().members();
     catalog.read(|c| {
@@ -161,7 +146,7 @@ struct Spread {
 
 impl Spread {
     fn new(groups: &Groups) -> Spread {
-        Spread { updates: groups.updates(), level: Level::ZERO }
+        Spread { updates: groups.updates(), level: Level::FIRST }
     }
 
     /// Raises the level of each led group that is below `level`, the cluster's.
@@ -246,7 +231,7 @@ mod tests {
         let node =
             |version: &str| NodeRecord { version: version.to_owned(), ..NodeRecord::default() };
         let version = |record: NodeRecord| record.version;
-        assert_eq!(version(marked(&node("0.1.0+level.8"), true)), "0.1.0+level.8.held");
-        assert_eq!(version(marked(&node("0.1.0+level.8.held"), false)), "0.1.0+level.8");
+        assert_eq!(version(marked(&node("0.1.0+level.1"), true)), "0.1.0+level.1.held");
+        assert_eq!(version(marked(&node("0.1.0+level.1.held"), false)), "0.1.0+level.1");
     }
 }

@@ -113,9 +113,8 @@ impl PeerService for PeerHandler {
             return ready(Err(Status::invalid_argument("the request does not identify a node")))
                 .boxed();
         };
-        let too_old = |error: anyhow::Error| Status::failed_precondition(error.to_string());
-        let claimed = handshake_server::check(caller, &asker, self.same_directory(&asker).as_ref());
-        match claimed.and_then(|()| super::feature_levels::check_peer(&asker).map_err(too_old)) {
+        let known = self.same_directory(&asker);
+        match handshake_server::check(caller, &asker, known.as_ref()) {
             Ok(()) => self.greeted(hello, asker).map(Ok).boxed(),
             Err(rejection) => ready(Err(rejection)).boxed(),
         }

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures::future::FutureExt;
 use node_core::clock::{AgreedClock, Report};
 use raft::group::{FreeSpace, Shortage};
 use raft::groups::Groups;
@@ -25,7 +24,7 @@ const REPORT_INTERVAL: Duration = Duration::from_secs(1);
 const ANSWER_MAX: Duration = Duration::from_secs(1);
 
 /// A node, the time of the request, and its response. An error means that it did not respond.
-type Answer = (NodeId, Instant, Result<Option<pb::NodeStateReply>, CallError>);
+type Answer = (NodeId, Instant, Result<pb::NodeStateReply, CallError>);
 
 /// Polls until `stop`, keeping the agreed clock up to date.
 ///
@@ -49,14 +48,14 @@ pub async fn keep(
             Some(Ok((node, at, answer))) = asking.join_next() => {
                 asked.remove(&node);
                 if let Ok(state) = answer {
-                    clock.heard(node, at, state.as_ref().map(|state| Millis(state.clock_ms)));
-                    if let Some(time) = state.as_ref().and_then(|state| state.time_ms) {
+                    clock.heard(node, at, Millis(state.clock_ms));
+                    if let Some(time) = state.time_ms {
                         clock.learn(at, Millis(time));
                     }
-                    if let Some(free) = state.as_ref().and_then(free_space) {
+                    if let Some(free) = free_space(&state) {
                         groups.shortages().report_free(node, free);
                     }
-                    groups.shortages().report(node, state.and_then(shortage));
+                    groups.shortages().report(node, shortage(state));
                     decide(&clock, &groups);
                 }
             }
@@ -88,35 +87,19 @@ fn decide(clock: &AgreedClock, groups: &Groups) {
     clock.decide(voters, learners);
 }
 
-/// Queries a node's state. Older versions ignore the query, but answer the next call on the same
-/// stream. A node that answers only that second call has no state to report.
 async fn ask(peers: Arc<Peers>, node: NodeId) -> Answer {
     let asked = Instant::now();
     let Some(link) = peers.control(node) else {
         return (node, asked, Err(CallError::Unreachable(node)));
     };
     let state = link.call(GroupId::CATALOG, Body::NodeState(pb::NodeState {}), ANSWER_MAX);
-    let no_group = GroupId(u64::MAX);
-    let behind = link.call(no_group, Body::Counts(pb::Counts {}), ANSWER_MAX);
-    tokio::pin!(state);
-    tokio::select! {
-        biased;
-        answer = &mut state => (node, asked, answer.and_then(|body| state_in(node, body))),
-        answer = behind => {
-            let answer = match state.now_or_never() {
-                Some(answer) => answer.and_then(|body| state_in(node, body)),
-                None => answer.map(|_| None),
-            };
-            (node, asked, answer)
-        }
-    }
+    (node, asked, state.await.and_then(|body| state_in(node, body)))
 }
 
 fn free_space(state: &pb::NodeStateReply) -> Option<FreeSpace> {
     Some(FreeSpace { bytes: state.room_bytes?, video_bytes: state.video_room_bytes? })
 }
 
-/// A node of an earlier version has only one watermark, and does not report its free bytes.
 fn shortage(state: pb::NodeStateReply) -> Option<Shortage> {
     if state.only_largest {
         return Some(Shortage::Largest(state.largest.into_iter().map(GroupId).collect()));
@@ -126,9 +109,9 @@ fn shortage(state: pb::NodeStateReply) -> Option<Shortage> {
         .then_some(Shortage::Full { free_bytes, only_memory: !state.disk_full })
 }
 
-fn state_in(node: NodeId, body: Body) -> Result<Option<pb::NodeStateReply>, CallError> {
+fn state_in(node: NodeId, body: Body) -> Result<pb::NodeStateReply, CallError> {
     match body {
-        Body::NodeStateReply(state) => Ok(Some(state)),
+        Body::NodeStateReply(state) => Ok(state),
         _ => Err(CallError::Failed(node, "unexpected response".to_owned())),
     }
 }

@@ -192,7 +192,6 @@ impl Member {
         let (core, end) = (&self.core, &tasks.end.clone());
         let replace_after = core.config.replace_after;
         tasks.spawn_safe(membership::keep(self.catalog.clone(), replace_after, end.clone()));
-        tasks.spawn_safe(self.catalog.clone().keep_recent(end.clone()));
         let (groups, until) = (core.groups.clone(), end.clone());
         tasks.spawn(async move { Ok(groups.maintain(until).await?) });
         let live = &core.live;

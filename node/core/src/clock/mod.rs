@@ -63,19 +63,11 @@ pub struct AgreedClock {
 struct State {
     /// The nodes whose majority decides.
     electors: BTreeSet<NodeId>,
-    heard: BTreeMap<NodeId, Heard>,
+    heard: BTreeMap<NodeId, Reading>,
     /// The reading of this node's own clock.
     own: Option<Reading>,
     /// The latest decision.
     decided: Option<Decided>,
-}
-
-/// The latest report of another node's clock.
-#[derive(Clone, Copy)]
-enum Heard {
-    Clock(Reading),
-    /// The node's version does not report its clock, so it does not count.
-    Nothing(Instant),
 }
 
 /// How a node's clock compares with the agreed time.
@@ -142,21 +134,13 @@ impl AgreedClock {
         state.electors.iter().map(clock).collect::<Vec<_>>().join(", ")
     }
 
-    /// Records a node's clock, requested at `asked`. `clock` is `None` if the node's version does
-    /// not report it.
-    pub fn heard(&self, node: NodeId, asked: Instant, clock: Option<Millis>) {
+    /// Records a node's clock, requested at `asked`.
+    pub fn heard(&self, node: NodeId, asked: Instant, clock: Millis) {
         let answered = Instant::now();
         let mut state = self.state.lock();
-        let Some(clock) = clock else {
-            state.heard.insert(node, Heard::Nothing(answered));
-            return;
-        };
-        let earlier = match state.heard.get(&node) {
-            Some(Heard::Clock(earlier)) => Some(*earlier),
-            _ => None,
-        };
+        let earlier = state.heard.get(&node).copied();
         if let Some(reading) = Reading::new(asked, answered, clock) {
-            state.heard.insert(node, Heard::Clock(reading.after(earlier)));
+            state.heard.insert(node, reading.after(earlier));
         }
     }
 
@@ -185,40 +169,26 @@ impl AgreedClock {
             state.electors.extend(learners);
         }
         state.own = Reading::new(now, now, own).map(|reading| reading.after(state.own));
-        let telling = state.telling(now);
         let off = |decided: Decided| decided.at(now).offset_ms(own).unsigned_abs() > OFFSET_MS_MAX;
-        let alone = telling.len() == 1 && telling.contains(&self.me);
+        let alone = state.electors.len() == 1 && state.electors.contains(&self.me);
         if alone && state.decided.is_some_and(off) {
             return;
         }
-        let readings = telling.iter().filter_map(|node| state.reading(*node, self.me, now));
+        let readings = state.electors.iter().filter_map(|node| state.reading(*node, self.me, now));
         let readings: Vec<Reading> = readings.collect();
-        if let Some(decided) = Decided::by(&readings, telling.len(), state.decided) {
+        if let Some(decided) = Decided::by(&readings, state.electors.len(), state.decided) {
             state.decided = Some(decided);
         }
     }
 }
 
 impl State {
-    /// The nodes that count: all except those whose version does not report its clock.
-    fn telling(&self, now: Instant) -> BTreeSet<NodeId> {
-        let silent = |node: &NodeId| match self.heard.get(node) {
-            Some(Heard::Nothing(at)) => now.duration_since(*at) < reading::FRESH,
-            _ => false,
-        };
-        let electors = self.electors.iter().copied();
-        electors.filter(|node| !silent(node)).collect()
-    }
-
     /// A node's clock reading, if there is one.
     fn reading(&self, node: NodeId, me: NodeId, now: Instant) -> Option<Reading> {
         if node == me {
             return self.own;
         }
-        match self.heard.get(&node)? {
-            Heard::Clock(reading) if reading.is_fresh(now) => Some(*reading),
-            _ => None,
-        }
+        self.heard.get(&node).copied().filter(|reading| reading.is_fresh(now))
     }
 }
 

@@ -46,7 +46,7 @@ impl Case {
     fn hears(&self, offsets: &[i64]) {
         for (node, offset) in (2..).map(NodeId).zip(offsets) {
             let clock = Millis(self.time().0.saturating_add_signed(*offset));
-            self.clock.heard(node, Instant::now(), Some(clock));
+            self.clock.heard(node, Instant::now(), clock);
         }
         self.decide();
     }
@@ -151,7 +151,7 @@ async fn when_all_clocks_are_set_forward_the_time_follows() {
 /// Node 3 tells a clock that is so far off; node 2 is not heard.
 fn hears_only_the_third(case: &Case, offset: u64) {
     let clock = case.time().after(Millis(offset));
-    case.clock.heard(NodeId(3), Instant::now(), Some(clock));
+    case.clock.heard(NodeId(3), Instant::now(), clock);
     case.decide();
 }
 
@@ -203,7 +203,7 @@ async fn nor_are_they_when_voters_are_added() {
     case.voters = (1..=5).map(NodeId).collect();
     for (node, years) in [(3, 0), (4, 2), (5, 3)] {
         let clock = case.time().after(Millis(years * YEAR));
-        case.clock.heard(NodeId(node), Instant::now(), Some(clock));
+        case.clock.heard(NodeId(node), Instant::now(), clock);
     }
     case.decide();
     assert_eq!(case.off(), Some(0));
@@ -277,19 +277,4 @@ async fn a_node_alone_takes_its_clock_as_it_is_at_the_start_and_rejects_jumps() 
     case.hears(&[]);
     assert_eq!(case.off(), Some(4_500));
     assert!(case.clock.standing().is_off());
-}
-
-#[tokio::test(start_paused = true)]
-async fn nodes_of_a_version_that_tells_no_clock_do_not_count() {
-    let case = Case::new(3, NOW);
-    case.clock.heard(NodeId(2), Instant::now(), None);
-    case.hears(&[]);
-    assert_eq!(case.off(), None, "node 3 may tell its own");
-    case.clock.heard(NodeId(3), Instant::now(), None);
-    case.hears(&[]);
-    assert_eq!(case.off(), Some(0));
-    // Both are upgraded.
-    pass(1).await;
-    case.hears(&[50, 50]);
-    assert_eq!(case.clock.standing().offset_ms, Some(-50));
 }

@@ -34,8 +34,8 @@ impl InternalClient {
     /// Executes a command on a queue partition.
     ///
     /// # Errors
-    /// The router's errors. [`RouteError::Unavailable`] if the leader runs an older version that
-    /// does not know the command.
+    /// The router's errors. [`RouteError::Unavailable`] if the leader does not know the
+    /// command.
     pub async fn queue(&self, group: GroupId, op: QueueOp) -> Result<(), RouteError> {
         self.queue_once(group, Bytes::new(), op).await
     }

@@ -9,10 +9,8 @@ use std::time::Duration;
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, ErrorSpec, service_unavailable};
 use bytes::Bytes;
-use raft::feature_level::Level;
 use raft::machine::catalog::Catalog;
 use ring::aead::LessSafeKey;
-use tokio::time::Instant;
 
 use crate::access::Requester;
 use crate::keys::{KeyError, KeyUse, KmsHandle};
@@ -27,8 +25,6 @@ pub use envelope::{SealingKey, is_envelope};
 
 /// How long a data key is reused, unless a queue says otherwise. It is the same on AWS.
 const REUSE: Duration = Duration::from_secs(300);
-/// How long a send waits for a new cluster's feature level.
-const LEVEL_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The KMS key of a resource.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,8 +64,7 @@ impl Sealer {
         Sealer { kms, catalog, sealing: Cache::new(), opening: Cache::new() }
     }
 
-    /// The data key for a requester's bodies. `None` if they stay plain: the resource has no key,
-    /// or the cluster may still have nodes that cannot open envelopes.
+    /// The data key for a requester's bodies. `None` if the resource has no key.
     ///
     /// # Errors
     /// If the requester cannot use the resource's key.
@@ -88,7 +83,7 @@ impl Sealer {
         }
         // Boxed, so that the future of every send stays small.
         let key = Box::pin(self.generate(encryption, requester)).await?;
-        Ok(key.map(|key| self.sealing.insert(slot, key)))
+        Ok(Some(self.sealing.insert(slot, key)))
     }
 
     /// Opens envelopes for one call or one step of a worker. `encryption` gives only the reuse
@@ -124,15 +119,7 @@ impl Sealer {
         &self,
         encryption: &Encryption,
         requester: Option<&Requester>,
-    ) -> Result<Option<SealingKey>, KeyError> {
-        // A new cluster serves queues before it has a level. It must not store their bodies plain.
-        let until = Instant::now() + LEVEL_TIMEOUT;
-        if !self.catalog.comes_true(until, |c| c.level() > Level::ZERO).await {
-            return Err(KeyError::Unavailable(encryption.key_id.clone()));
-        }
-        if self.catalog.read(Catalog::level) < Level::TEN {
-            return Ok(None);
-        }
+    ) -> Result<SealingKey, KeyError> {
         let key_arn = &self.resolve(encryption).await?;
         let invalid = || KeyError::InvalidCiphertext(key_arn.clone());
         let (service, name) = context_of(&encryption.resource).ok_or_else(invalid)?;
@@ -144,7 +131,7 @@ impl Sealer {
         if !service.starts_with("kinesis") {
             kms.decrypt(usage, &key.wrapped).await?;
         }
-        SealingKey::new(key_arn, &encryption.resource, &key).ok_or_else(invalid).map(Some)
+        SealingKey::new(key_arn, &encryption.resource, &key).ok_or_else(invalid)
     }
 }
 

@@ -25,9 +25,8 @@ pub async fn create_once_free(
     let until = Instant::now() + limits.timeout;
     let key = command.key.clone().unwrap_or_default();
     loop {
-        // A new cluster agrees on its feature level shortly after it is ready.
-        let may_exist = |c: &Catalog| c.may_have(key.resource_type()) && !c.keeps_name(&key);
-        if !catalog.comes_true(until, may_exist).await {
+        let is_free = |c: &Catalog| !c.keeps_name(&key);
+        if !catalog.comes_true(until, is_free).await {
             return Err(error::service_unavailable());
         }
         let op = CatalogOp::CreateResource(command.clone());

@@ -68,7 +68,7 @@ impl Request<'_> {
 
     /// Hashes the idempotency key with the caller's account. Otherwise a client could choose the
     /// key of another account's call, or of a worker's command, and so suppress it. Unknown access
-    /// keys keep the plain form, which nodes of level 9 use.
+    /// keys keep the plain form, because their callers can claim any account.
     pub(crate) fn bind_invocation(&mut self) {
         if self.requester.has_known_key || self.backend.access.mode() == Mode::Enforce {
             let mut digest = ring::digest::Context::new(&ring::digest::SHA256);

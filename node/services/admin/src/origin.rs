@@ -6,8 +6,7 @@ use raft::command::queue::Attributes;
 /// The cause of every dead letter that left a queue.
 const TOO_MANY_RECEIVES: &str = "too many receives";
 
-/// The origin, if the message is a dead letter. One from before level 14 has no time, and its count
-/// covers all queues that it has left.
+/// The origin, if the message is a dead letter.
 pub(crate) fn dead_letter(attributes: &Attributes) -> Option<DeadLetter> {
     let source = Some(attributes.source()).filter(|source| !source.is_empty())?;
     let origin = attributes.origin.as_deref();

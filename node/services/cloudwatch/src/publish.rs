@@ -11,8 +11,6 @@ use node_core::meters::{Gauges, Metric, Part, Reading};
 use node_core::service::{Backend, fresh_invocation};
 use node_core::workers::frame::{Guard, Sweep};
 use raft::command::catalog::ResourceKey;
-use raft::feature_level::Level;
-use raft::machine::catalog::Catalog;
 use tokio::sync::Mutex;
 use tokio::task::consume_budget;
 use tokio::time::{sleep, timeout};
@@ -69,9 +67,6 @@ impl Publisher {
         let (gauges, mut session) = (&mut *self.gauges.lock().await, None::<Session>);
         loop {
             let tick_s = self.next_tick().await;
-            if self.backend.catalog.read(Catalog::level) < Level::TWELVE {
-                continue;
-            }
             let open = session.filter(|open| tick_s < open.until_s);
             let mut outcome = self.tick(gauges, open, tick_s).await;
             // A session also ends when another node takes over one of its resources.

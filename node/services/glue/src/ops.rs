@@ -215,11 +215,7 @@ async fn create(
 }
 
 async fn delete(context: &Context<'_>, what: &str, key: ResourceKey) -> Result<Done> {
-    // Nodes of an earlier level could not read the command.
-    if context.backend.catalog.read(|c| c.may_have(key.resource_type()))
-        && let CatalogAnswer::Done(_) =
-            context.catalog_answer(CatalogOp::DeleteResource(key)).await?
-    {
+    if let CatalogAnswer::Done(_) = context.catalog_answer(CatalogOp::DeleteResource(key)).await? {
         return Ok(Done {});
     }
     Err(not_found(what))

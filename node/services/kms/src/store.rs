@@ -17,9 +17,7 @@ use node_core::service::Backend;
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, CreateResource, ResourceKey, ResourceRecord, ResourceType,
 };
-use raft::machine::catalog::Catalog;
 use ring::digest::{SHA256, digest};
-use tokio::time::Instant;
 
 use crate::key::{self, Key};
 
@@ -91,11 +89,7 @@ impl Store {
             complete: record.attributes,
             ..CreateResource::default()
         });
-        // A new cluster agrees on its feature level shortly after it is ready.
-        let has_keys = |c: &Catalog| c.may_have(ResourceType::Key);
-        if !self.catalog.comes_true(Instant::now() + self.timeout, has_keys).await
-            || !matches!(self.client.catalog(create).await, Ok(CatalogAnswer::Resource(_)))
-        {
+        if !matches!(self.client.catalog(create).await, Ok(CatalogAnswer::Resource(_))) {
             return Err(KeyError::Unavailable(arn));
         }
         self.catch_up(&arn).await?;

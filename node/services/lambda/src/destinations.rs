@@ -120,7 +120,7 @@ pub(crate) async fn send(
 /// Passes a dead letter's origin to SQS.
 fn origin(backend: &Backend, role: Role<'_>, record: Record<'_>) -> Extensions {
     let mut extensions = Extensions::new();
-    let origin = record.failure.and_then(|(attempts, cause)| {
+    let origin = record.failure.map(|(attempts, cause)| {
         node_sqs::origin::new(&backend.catalog, role.function_arn, attempts, cause)
     });
     if let Some(origin) = origin {

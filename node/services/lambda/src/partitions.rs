@@ -40,10 +40,7 @@ pub(crate) fn find(backend: &Backend) -> Option<Arc<View<Coordinators>>> {
 /// Creates the resource if it is missing.
 pub(crate) async fn ensure(backend: &Backend) -> Result<(), ApiError> {
     let (catalog, until) = (&backend.catalog, Instant::now() + backend.limits.timeout);
-    // A new cluster agrees on its feature level shortly after it is ready.
-    if find(backend).is_none()
-        && catalog.comes_true(until, |c| c.may_have(Coordinators::TYPE)).await
-    {
+    if find(backend).is_none() {
         let create = CatalogOp::CreateResource(CreateResource {
             key: Some(key()),
             partitions: COORDINATORS,

@@ -1,6 +1,6 @@
 //! Invocations by topics and delivery streams. Buckets and alarms use `events::accept`.
 //!
-//! A function that is only a URL is called from this node, so it works at every feature level.
+//! A function that is only a URL is called from this node.
 
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, service_unavailable};

@@ -5,28 +5,19 @@ use bytes::Bytes;
 use node_core::routing::catalog::CatalogView;
 use prost::Message as _;
 use raft::command::queue::{Attributes, Origin};
-use raft::feature_level::Level;
-use raft::machine::catalog::Catalog;
 
-/// The origin of a dead letter that is sent now. `None` below level 14.
-pub fn new(
-    catalog: &CatalogView,
-    source: &str,
-    attempts: u32,
-    cause: &'static str,
-) -> Option<Box<Origin>> {
-    (catalog.read(Catalog::level) >= Level::FOURTEEN).then(|| {
-        Box::new(Origin {
-            source: source.to_owned(),
-            time_ms: catalog.time().0,
-            attempts,
-            cause: cause.to_owned(),
-        })
+/// The origin of a dead letter that is sent now.
+pub fn new(catalog: &CatalogView, source: &str, attempts: u32, cause: &'static str) -> Box<Origin> {
+    Box::new(Origin {
+        source: source.to_owned(),
+        time_ms: catalog.time().0,
+        attempts,
+        cause: cause.to_owned(),
     })
 }
 
 /// Adds an origin to encoded attributes.
-pub fn attach(attributes: Bytes, origin: Option<Box<Origin>>) -> Bytes {
+pub fn attach(attributes: Bytes, origin: Box<Origin>) -> Bytes {
     let others = Attributes::decode(attributes).unwrap_or_default();
-    Attributes { origin, ..others }.encode_to_vec().into()
+    Attributes { origin: Some(origin), ..others }.encode_to_vec().into()
 }

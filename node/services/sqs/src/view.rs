@@ -90,7 +90,7 @@ pub fn key_of(queue: &QueueRef) -> ResourceKey {
 /// What clients see as the sequence number 0 of a FIFO queue or topic. It never changes, so shown
 /// numbers rise whenever the counters do.
 pub fn first_sequence_number(record: &ResourceRecord) -> SequenceNumber {
-    match record.partitions.first().filter(|_| record.has_own_numbers) {
+    match record.partitions.first() {
         Some(group) => SequenceNumber::start(group ^ record.created_ms.rotate_left(20)),
         None => SequenceNumber(0),
     }

@@ -14,9 +14,7 @@ use bytes::Bytes;
 use futures::future::BoxFuture;
 use node_core::service::Request;
 use node_core::service::client::unexpected_reply;
-use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, RejectionReason, ResourceType, Transaction,
-};
+use raft::command::catalog::{CatalogAnswer, CatalogOp, RejectionReason, Transaction};
 use raft::env::Backoff;
 use ring::digest::{SHA256, digest};
 use tokio::time::Instant;
@@ -46,11 +44,6 @@ pub fn commit<'a>(
     Box::pin(async move {
         let backend = request.backend;
         let (until, mut pause) = (Instant::now() + backend.limits.timeout, Duration::ZERO);
-        // A new cluster agrees on its feature level shortly after it is ready.
-        if !backend.catalog.comes_true(until, |c| c.may_have(ResourceType::User)).await {
-            let message = "IAM needs feature level 10. Finish the upgrade of the cluster.";
-            return Err(ApiError::new(&error::SERVICE_UNAVAILABLE, message));
-        }
         catch_up(request).await?;
         loop {
             let op = CatalogOp::Transaction(Box::new(plan(request, edit)?));

@@ -125,10 +125,7 @@ pub async fn read<Owner: Resource>(
 /// Deletes a file unless its owner refers to it, which the catalog checks. After a failure it is
 /// left to the sweeper.
 pub async fn discard(backend: &Backend, owner: &ResourceKey, id: &str) {
-    // Nodes of an earlier level could not read the command.
-    if backend.catalog.read(|c| c.may_have(owner.resource_type())) {
-        drop(backend.internal().catalog(CatalogOp::DeleteResource(key(owner, id))).await);
-    }
+    drop(backend.internal().catalog(CatalogOp::DeleteResource(key(owner, id))).await);
 }
 
 /// The settings of a new shard of code.

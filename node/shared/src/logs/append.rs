@@ -9,7 +9,7 @@ use node_core::access::{Keys, Requester};
 use node_core::routing::catalog::View;
 use node_core::service::Backend;
 use prost::Message;
-use raft::command::catalog::{CatalogAnswer, CatalogOp, Quota, ResourceKey, ResourceType};
+use raft::command::catalog::{CatalogAnswer, CatalogOp, Quota, ResourceKey};
 use raft::command::shard::{PutRecords, RecordEntry, ShardAnswer, ShardOp};
 
 use super::{Batch, Event, Group};
@@ -82,8 +82,7 @@ async fn create(backend: &Backend, key: &ResourceKey) -> Result<(), ApiError> {
         return Err(too_many_groups(limits.quotas.log_groups));
     }
     let until = tokio::time::Instant::now() + limits.timeout;
-    let free =
-        catalog.comes_true(until, |c| c.may_have(ResourceType::LogGroup) && !c.keeps_name(key));
+    let free = catalog.comes_true(until, |c| !c.keeps_name(key));
     if !free.await {
         return Err(service_unavailable());
     }

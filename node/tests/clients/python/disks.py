@@ -93,9 +93,7 @@ class Node:
 
 def nodes_of(arguments):
     """The nodes of a command line: URL, admin address and data directory of each."""
-    nodes = [Node(*arguments[at : at + 3]) for at in range(0, len(arguments), 3)]
-    until("the level to rise", lambda: all(node.status()["level"] for node in nodes))
-    return nodes
+    return [Node(*arguments[at : at + 3]) for at in range(0, len(arguments), 3)]
 
 
 def until_room(nodes):

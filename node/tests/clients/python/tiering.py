@@ -81,7 +81,7 @@ def new_disk(n):
 def start(numbers, **changes):
     def is_ready(n):
         with contextlib.suppress(OSError):
-            return urllib.request.urlopen(f"http://{ADMINS[n]}/health/ready").close() or nodes[n].status()["level"]
+            return urllib.request.urlopen(f"http://{ADMINS[n]}/health/ready").close() or True
 
     for n in numbers:
         flags = {**FLAGS, "data-dir": f"{nodes[n].directory}/data", **changes}

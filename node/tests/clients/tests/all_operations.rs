@@ -19,7 +19,6 @@ fn each_operation_refuses_callers_without_its_permissions() {
         cluster.shift_clock(i, -HOUR_MS);
     }
     cluster.restart(&[0, 1, 2]);
-    cluster.await_level(0);
     let run = |flags: &[&str]| {
         let mut script = venv::script("all_operations.py");
         root::sign_in(&mut script);

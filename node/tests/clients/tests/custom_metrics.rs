@@ -24,7 +24,6 @@ fn each_put_counts_once_while_nodes_are_killed() {
     let mut script = venv::script("custom_metrics.py");
     // Frequent checkpoints move blocks to files, and make a restarted node need a snapshot.
     let mut cluster = Cluster::start_with(3, &["--checkpoint-bytes", "65536"]);
-    cluster.await_level(0);
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let balancer = runtime.block_on(Balancer::start(cluster.spare_address(), cluster.addresses()));
     script.arg("failover").arg(balancer.endpoint());

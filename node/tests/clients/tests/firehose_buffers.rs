@@ -29,7 +29,6 @@ fn each_record_is_in_one_object_while_servers_are_killed(store: &mut Seaweed) {
         "--unlimited-shards",
     ];
     let mut cluster = Cluster::start_with(3, &[&store.flags()[..], &flags].concat());
-    cluster.await_level(0);
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let balancer = runtime.block_on(Balancer::start(cluster.spare_address(), cluster.addresses()));
     script.arg(balancer.endpoint()).stdin(Stdio::piped()).stdout(Stdio::piped());

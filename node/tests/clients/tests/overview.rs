@@ -18,7 +18,6 @@ fn the_map_shows_all_kinds_and_wakes_nothing() {
         "--scaling-template=hook=webhook:http://127.0.0.1:1/SECRET",
     ];
     let mut cluster = Cluster::start_enforcing(3, &[&store.flags()[..], &flags].concat());
-    cluster.await_level(0);
     let run = |mut script: std::process::Command, cluster: &Cluster, part| {
         script.arg(part).arg(cluster.admin(0).to_string());
         script.env("MILLRACE_BINARY", env!("CARGO_BIN_EXE_millrace"));

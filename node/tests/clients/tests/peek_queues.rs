@@ -14,7 +14,6 @@ fn queues_are_read_and_diagnosed_without_a_change() {
     let flags = ["--partitions", "3", "--park-after-seconds", "1"];
     let mut cluster = Cluster::start_enforcing(3, &flags);
     let nodes = [0, 1, 2];
-    nodes.iter().for_each(|node| cluster.await_level(*node));
     let pids = nodes.map(|node| cluster.pid(node).to_string()).join(" ");
     for (mut script, phase) in scripts.into_iter().zip(phases) {
         if phase.ends_with("restarted") {

@@ -12,7 +12,6 @@ fn services_publish_the_metrics_of_aws() {
     let (script, store) = (venv::script("service_metrics.py"), Seaweed::start());
     let flags = ["--service-metrics=true", "--private-endpoints", "--park-after-seconds=3600"];
     let cluster = Cluster::start_with(1, &[&store.flags()[..], &flags].concat());
-    cluster.await_level(0);
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 }
 
@@ -20,7 +19,6 @@ fn services_publish_the_metrics_of_aws() {
 fn parked_queues_report_their_backlog_after_their_reporter_is_killed() {
     let flags = ["--service-metrics", "true", "--partitions", "3", "--park-after-seconds", "1"];
     let mut cluster = Cluster::start_with(3, &flags);
-    cluster.await_level(0);
     let run = |cluster: &Cluster, part, node| {
         let mut script = venv::script("parked_gauges.py");
         script.arg(part).arg(cluster.admin(node).to_string()).arg(cluster.endpoint(node));

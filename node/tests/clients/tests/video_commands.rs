@@ -10,7 +10,6 @@ fn files_pipes_and_cameras_are_recorded_through_failures() {
     let mut script = venv::script("video_commands.py");
     script.env("MEDIAMTX", conda_program("mediamtx", "1.17.1", "mediamtx"));
     let mut cluster = Cluster::start_enforcing(3, &["--park-after-seconds=1"]);
-    cluster.await_level(0);
     root::sign_in(&mut script)
         .env("MILLRACE_BINARY", millrace_command().get_program())
         .env("CAMERA_ADDRESS", cluster.spare_address().to_string())

@@ -16,7 +16,6 @@ fn streams_are_managed_and_notify_once() {
         cluster.shift_clock(i, 0);
     }
     cluster.restart(&[0, 1, 2]);
-    cluster.await_level(0);
     for (step, offset_ms) in [("now", 0), ("later", TWO_HOURS_MS)] {
         (0..3).for_each(|i| cluster.shift_clock(i, offset_ms));
         let mut script = venv::script("video_control.py");

@@ -9,7 +9,6 @@ fn fragments_are_stored_once_and_in_order() {
     let mut script = venv::script("video_store.py");
     Load::Busy.reserve();
     let mut cluster = Cluster::start_enforcing(3, &["--park-after-seconds=1"]);
-    cluster.await_level(0);
     root::sign_in(&mut script).args(cluster.endpoints());
     pass_with_kills(script, &mut cluster);
 }

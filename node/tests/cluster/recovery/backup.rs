@@ -77,7 +77,6 @@ fn restore_at_the_second_attempt(place: &Path) -> Cluster {
 #[tokio::test(flavor = "multi_thread")]
 async fn an_old_backup_is_restored_after_a_failed_attempt_and_held_until_it_is_resumed() {
     let mut old = Cluster::start(1);
-    old.await_level(0);
     let (node, sqs) = (old.addresses()[0], client(&old.endpoint(0)));
     let place = &old.directory().join("backups");
     let orders = create(&sqs, "orders.fifo", 30).await;
@@ -143,7 +142,6 @@ async fn a_chosen_queue_of_an_encrypted_cluster_is_restored_with_its_key() {
     old.set_flag(0, "--master-key-file", key.to_str());
     old.set_flag(0, "--park-after-seconds", Some("1"));
     old.restart(&[0]);
-    old.await_level(0);
     let (sqs, key) = (client(&old.endpoint(0)), &format!("--key-file={}", key.display()));
     create(&sqs, "other", 30).await;
     create(&sqs, "dead", 30).await;

@@ -139,7 +139,6 @@ fn start(is_encrypted: bool) -> Cluster {
         }
     }
     cluster.restart(&NODES);
-    NODES.into_iter().for_each(|node| cluster.await_level(node));
     cluster
 }
 

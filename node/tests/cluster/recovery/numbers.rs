@@ -38,7 +38,6 @@ async fn all_arrive(node: SocketAddr, sqs: &Client, url: &str, name: &str, count
 #[tokio::test(flavor = "multi_thread")]
 async fn all_messages_arrive_that_are_published_after_a_topics_recovery() {
     let mut cluster = Cluster::start(5);
-    cluster.await_level(0);
     let nodes = cluster.addresses();
     sns(nodes[0], "CreateTopic", "Name=news");
     let had = replicas(&group(&cluster, 0, "news"));
@@ -80,7 +79,6 @@ async fn write(cluster: &Cluster, node: usize, url: &str, key: &str) -> [String;
 #[tokio::test(flavor = "multi_thread")]
 async fn sequence_numbers_rise_over_a_recovery_and_readers_miss_no_new_record() {
     let mut cluster = Cluster::start(3);
-    cluster.await_level(0);
     let nodes = cluster.addresses();
     let url = create(&client(&cluster.endpoint(0)), "orders.fifo", 30).await;
     kinesis(nodes[0], "CreateStream", &json!({"StreamName": "clicks", "ShardCount": 1}));
@@ -112,7 +110,6 @@ async fn sequence_numbers_rise_over_a_recovery_and_readers_miss_no_new_record() 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_shard_ends_although_its_survivor_has_missed_the_split() {
     let mut cluster = Cluster::start(5);
-    cluster.await_level(0);
     let nodes = cluster.addresses();
     let stream = json!({"StreamName": "clicks", "ShardCount": 1});
     kinesis(nodes[0], "CreateStream", &stream);

@@ -10,7 +10,6 @@ const TOPIC: &str = "TopicArn=arn:aws:sns:us-east-1:000000000000:news";
 #[test]
 fn a_paused_node_denies_no_resource_that_was_created_again() {
     let cluster = Cluster::start(3);
-    cluster.await_level(0);
     let (awake, paused) = (cluster.addresses()[0], cluster.addresses()[2]);
     let create = || {
         let stream = json!({"StreamName": "clicks", "ShardCount": 1});

@@ -51,7 +51,6 @@ async fn a_queue_goes_on_with_the_only_replica_that_is_left() {
     let url = create(&client(&cluster.endpoint(0)), "bereft", 30).await;
     let sent = send_each(&client(&cluster.endpoint(0)), &url, bodies("before")).await;
     cluster.await_caught_up();
-    cluster.await_level(0);
     let rejected = cluster.operate(0, &["unsafe-recover", "bereft", "--yes"]);
     assert!(rejected.as_ref().is_err_and(|e| e.contains("has a majority")), "{rejected:?}");
 
@@ -99,7 +98,6 @@ async fn lost_nodes_that_were_taken_out_do_not_go_on_by_themselves() {
     let url = create(&client(&cluster.endpoint(0)), "left-behind", 30).await;
     let sent = send_each(&client(&cluster.endpoint(0)), &url, bodies("before")).await;
     cluster.await_caught_up();
-    cluster.await_level(0);
     (0..3).for_each(|node| cluster.kill(node));
     let (done, said) = recover_catalog(&cluster, 0, "--yes");
     assert!(done, "{said}");
@@ -152,7 +150,6 @@ async fn a_cluster_goes_on_with_the_only_node_that_is_left() {
     let unused = create(&client(&cluster.endpoint(0)), "never-used", 30).await;
     let sent = send_each(&client(&cluster.endpoint(0)), &url, bodies("before")).await;
     cluster.await_caught_up();
-    cluster.await_level(0);
     (0..3).for_each(|node| cluster.kill(node));
 
     let (planned, said) = recover_catalog(&cluster, 0, "--dry-run");

@@ -18,7 +18,6 @@ fn a_follower_receives_only_what_it_missed() {
         false => (24, 8, "--checkpoint-bytes=524288"),
     };
     let mut cluster = Cluster::start_with(3, &["--unlimited-shards", checkpoints]);
-    cluster.await_level(0);
     create_stream(cluster.addresses()[0], 1);
     put(&cluster, all_mib - missed_mib);
     cluster.await_caught_up();

@@ -112,7 +112,7 @@ async fn a_node_cannot_pass_for_another_one() {
         node_id: 2,
         incarnation: incarnation.to_owned().into(),
         peer_address: address.clone(),
-        version: "0.1.0+level.8".to_owned(),
+        version: "0.1.0+level.1".to_owned(),
         ..Default::default()
     };
     node.hello(at(third, "new")).await.unwrap();
@@ -125,20 +125,6 @@ async fn a_node_cannot_pass_for_another_one() {
     rejected(node.offer_snapshot(2).await);
     assert_ne!(node.read_snapshot(3).await.unwrap_err().code(), Code::PermissionDenied);
     rejected(node.read_snapshot(2).await);
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn a_node_below_the_oldest_level_is_rejected() {
-    let node = Third::start().await;
-    let old = NodeRecord {
-        node_id: 4,
-        peer_address: node.third.clone(),
-        version: "0.1.0+level.7".to_owned(),
-        ..Default::default()
-    };
-    let rejected = node.hello(old).await.unwrap_err();
-    let reason = "knows levels up to 7, and this version of Millrace needs level 8";
-    assert!(rejected.message().contains(reason), "{rejected:?}");
 }
 
 /// The calls that name their sender.

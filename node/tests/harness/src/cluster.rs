@@ -41,12 +41,9 @@ impl Cluster {
         Self::start_as(Release::Current, size, flags)
     }
 
-    /// As [`Cluster::start_with`], in `enforce` mode with the credentials of [`crate::root`]. It
-    /// also waits for the feature level, which IAM needs.
+    /// As [`Cluster::start_with`], in `enforce` mode with the credentials of [`crate::root`].
     pub fn start_enforcing(size: usize, flags: &[&str]) -> Self {
-        let cluster = Self::start_with(size, &[&["--auth", "enforce"], flags].concat());
-        (0..size).for_each(|i| cluster.await_level(i));
-        cluster
+        Self::start_with(size, &[&["--auth", "enforce"], flags].concat())
     }
 
     /// As [`Cluster::start_with`], with a version of Millrace.

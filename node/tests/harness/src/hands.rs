@@ -5,7 +5,6 @@ use std::path::Path;
 use std::process::ExitStatus;
 use std::time::Duration;
 
-use raft::feature_level::Level;
 use rustix::process::Signal;
 use serde_json::Value;
 
@@ -15,8 +14,6 @@ use super::process::{Process, Release, millrace_command};
 
 /// How long a restarted replica may take to have everything.
 const CATCH_UP_LIMIT: Duration = Duration::from_secs(60);
-/// How long the level may take to rise.
-const LEVEL_LIMIT: Duration = Duration::from_secs(60);
 
 impl Cluster {
     /// The data directory of node `i`.
@@ -27,16 +24,6 @@ impl Cluster {
     /// The data directory of node `i`, while it runs on a disk of its own.
     pub fn disk(&self, i: usize) -> String {
         self.nodes[i].disk()
-    }
-
-    /// Waits until the cluster has its level, and node `i` has noted that in its data directory.
-    pub fn await_level(&self, i: usize) {
-        let identity = self.data(i).join("node.json");
-        let risen = poll::until(LEVEL_LIMIT, "the level to rise", || {
-            let contents: Value = serde_json::from_slice(&std::fs::read(&identity).ok()?).ok()?;
-            (contents["level"] == Level::LATEST.0).then_some(())
-        });
-        risen.unwrap_or_else(|reason| panic!("{reason}"));
     }
 
     /// What node `i` has logged in all its lives.

@@ -37,30 +37,18 @@ fn without_settings(program: impl AsRef<OsStr>) -> Command {
 pub enum Release {
     /// The one under test.
     Current,
-    /// The level before: the binary that the variable [`BEFORE`] names, or else the one under test,
-    /// which acts as a binary of that level.
-    Before,
-    /// The one under test, which acts as a binary of this level.
-    Level(&'static str),
+    /// The one under test, which claims the next feature level. It needs debug assertions.
+    Next,
 }
 
 /// Most tests are not about certificates.
 pub const INSECURE: (&str, &str) = ("MILLRACE_INSECURE_PEERS", "true");
 
-/// Names a binary of the level before.
-const BEFORE: &str = "MILLRACE_BINARY_BEFORE";
-
 impl Release {
     /// The program, and the variables that it is started with.
     fn program(self) -> (String, Option<(&'static str, &'static str)>) {
-        match (self, std::env::var(BEFORE)) {
-            (Release::Current, _) => (target::millrace().display().to_string(), None),
-            (Release::Before, Ok(binary)) => (binary, None),
-            (Release::Before, Err(_)) => Release::Level("16").program(),
-            (Release::Level(level), _) => {
-                (target::millrace().display().to_string(), Some(("MILLRACE_LEVEL_MAX", level)))
-            }
-        }
+        let variable = (self == Release::Next).then_some(("MILLRACE_NEXT_LEVEL", "1"));
+        (target::millrace().display().to_string(), variable)
     }
 }
 

@@ -19,11 +19,7 @@ impl SharedCluster {
     pub fn join() -> Self {
         Load::Light.reserve();
         let mut running = RUNNING.lock();
-        let cluster = running.upgrade().unwrap_or_else(|| {
-            let cluster = Cluster::start(3);
-            cluster.await_level(0);
-            Arc::new(cluster)
-        });
+        let cluster = running.upgrade().unwrap_or_else(|| Arc::new(Cluster::start(3)));
         *running = Arc::downgrade(&cluster);
         Self(cluster)
     }

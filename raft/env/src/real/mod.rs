@@ -30,7 +30,7 @@ impl Env {
     /// The production environment. Fails if the operating system provides no randomness.
     pub fn real() -> std::io::Result<Env> {
         Ok(Env {
-            level: Level::LATEST,
+            level: Level::of_process(),
             clock: Arc::new(SystemClock),
             uptime: Arc::new(BootClock),
             random: Arc::new(OsRandom::new()?),

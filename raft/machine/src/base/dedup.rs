@@ -12,7 +12,6 @@ use super::row::LoadError;
 use crate::base::idempotency;
 use crate::base::window::{Key, Limits, Remember, Window};
 use crate::command::queue::SentEntry;
-use crate::feature_level::Level;
 use crate::tables;
 
 /// SQS's deduplication interval.
@@ -56,15 +55,15 @@ impl Deduplication {
     }
 
     /// The message that an id stood for before the scope of deduplication changed. `within` is the
-    /// group if that was the scope. On AWS such an id still is a duplicate; here from level 9 on.
+    /// group if that was the scope. On AWS such an id still is a duplicate.
     pub(crate) fn of_former_scope(
         &self,
-        level: Level,
+
         deduplication_id: &str,
         within: Option<&str>,
         now: Millis,
     ) -> Option<&Original> {
-        (level >= Level::NINE).then(|| self.get_at(&key(deduplication_id, within), now))?
+        self.get_at(&key(deduplication_id, within), now)
     }
 }
 

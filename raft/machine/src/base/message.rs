@@ -10,8 +10,6 @@
 //! - The same with a timeout of 0: g3, g1, g2.
 //! - g1 was received, and its first message released: g2, g1.
 //! - g1 was received and deleted, and has later messages, sent before g3: g2, g1, g3.
-//!
-//! Turns apply only once the queue's feature level is set.
 
 use raft_types::Millis;
 

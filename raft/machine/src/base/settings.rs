@@ -6,7 +6,7 @@
 use bytes::Bytes;
 
 use crate::MachineKind;
-use crate::command::{RequiredLevel, operation_tag, required_level};
+use crate::command::{operation_tag, raised_level};
 
 /// Splits a batch's commands into those that come before the expiry, and the others. The first part
 /// is empty, or ends with the settings.
@@ -16,12 +16,11 @@ pub(crate) fn split_leading(
     configure_tag: u32,
 ) -> (&[Bytes], &[Bytes]) {
     for (place, command) in commands.iter().enumerate() {
-        match required_level(kind, command) {
-            RequiredLevel::Raise(_) => {}
-            _ if operation_tag(command) == Some(configure_tag) => {
-                return commands.split_at(place + 1);
-            }
-            _ => break,
+        if operation_tag(command) == Some(configure_tag) {
+            return commands.split_at(place + 1);
+        }
+        if raised_level(kind, command).is_none() {
+            break;
         }
     }
     commands.split_at(0)

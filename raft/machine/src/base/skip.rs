@@ -5,8 +5,6 @@
 //! a reader would skip a new record. So a recovery raises each such counter by more than the
 //! survivor can have missed.
 
-use crate::feature_level::Level;
-
 /// What one recovery adds to a sequence, an index or a version: about 1.1 trillion. A group that
 /// takes 100,000 messages a second needs 127 days for that many.
 pub(crate) const STEP: u64 = 1 << 40;
@@ -19,14 +17,9 @@ const EPOCHS_MAX: u64 = 250;
 pub struct Skip(u64);
 
 impl Skip {
-    /// The skip that is due when a machine's level or epoch changes. Machines skip from level 9 on,
-    /// and then make up for all earlier epochs.
-    pub fn between(before: (Level, u64), after: (Level, u64)) -> Option<Skip> {
-        let skipped = |(level, epoch): (Level, u64)| match level >= Level::NINE {
-            true => epoch.min(EPOCHS_MAX),
-            false => 0,
-        };
-        let epochs = skipped(after).saturating_sub(skipped(before));
+    /// The skip that is due when a machine's epoch changes.
+    pub fn between(before: u64, after: u64) -> Option<Skip> {
+        let epochs = after.min(EPOCHS_MAX).saturating_sub(before.min(EPOCHS_MAX));
         (epochs > 0).then_some(Skip(epochs))
     }
 
@@ -55,16 +48,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_epoch_is_skipped_for_once_from_level_nine_on() {
-        let (old, new) = (Level::EIGHT, Level::NINE);
-        assert_eq!(Skip::between((new, 0), (new, 0)), None);
-        assert_eq!(Skip::between((new, 0), (new, 1)), Some(Skip(1)));
-        assert_eq!(Skip::between((new, 1), (new, 1)), None);
-        assert_eq!(Skip::between((new, 1), (new, 4)), Some(Skip(3)));
-        assert_eq!(Skip::between((old, 0), (old, 2)), None);
-        assert_eq!(Skip::between((old, 0), (new, 0)), None);
-        assert_eq!(Skip::between((old, 2), (new, 2)), Some(Skip(2)));
-        let all = Skip::between((new, 0), (new, u64::MAX));
+    fn each_epoch_is_skipped_for_once() {
+        assert_eq!(Skip::between(0, 0), None);
+        assert_eq!(Skip::between(0, 1), Some(Skip(1)));
+        assert_eq!(Skip::between(1, 1), None);
+        assert_eq!(Skip::between(1, 4), Some(Skip(3)));
+        let all = Skip::between(0, u64::MAX);
         assert!(all.is_some_and(|all| all.numbers() < 1 << 48));
     }
 }

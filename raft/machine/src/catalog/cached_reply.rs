@@ -44,7 +44,6 @@ pub(super) fn kind(op: &CatalogOp) -> u32 {
         CatalogOp::CloseReplicas(_) => 23,
         CatalogOp::EnterEpoch(_) => 24,
         CatalogOp::Restore(_) => 40,
-        CatalogOp::OfType(_) => 30,
         CatalogOp::SetStream(_) => 31,
         CatalogOp::Transaction(_) => TRANSACTION,
         CatalogOp::EndShard(_) => 33,

@@ -6,7 +6,6 @@
 use super::rejection;
 use super::resources::{Attributes, Records, Rules};
 use crate::command::catalog::{CatalogRejection, RejectionReason, ResourceKey};
-use crate::feature_level::Level;
 
 /// The rules for resources that deliver, and for their deliveries.
 #[derive(Default)]
@@ -20,7 +19,6 @@ impl Rules for Deliveries {
 
     fn check(
         &self,
-        _level: Level,
         records: &Records,
         key: &ResourceKey,
         _attributes: &Attributes,
@@ -44,8 +42,7 @@ mod tests {
         CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply, CreateResource, NodeRecord,
         ResourceType,
     };
-    use crate::command::cluster::{CloseReplicas, RaiseLevel};
-    use crate::feature_level::{Level, NodeVersion};
+    use crate::command::cluster::CloseReplicas;
     use crate::{Machine, MachineKind, Reply};
 
     fn apply(catalog: &mut Machine, op: CatalogOp) -> CatalogAnswer {
@@ -74,14 +71,11 @@ mod tests {
         key.with_type(resource_type)
     }
 
-    /// With one node, at the latest level.
+    /// With one node.
     fn catalog() -> Machine {
         let mut catalog = Machine::new(MachineKind::Catalog);
-        let version = NodeVersion { release: "1".to_owned(), level: Level::LATEST, held: false };
-        let node = NodeRecord { node_id: 1, version: version.to_string(), ..NodeRecord::default() };
+        let node = NodeRecord { node_id: 1, ..NodeRecord::default() };
         apply(&mut catalog, CatalogOp::RegisterNode(node));
-        let raise = RaiseLevel { to: Level::LATEST.0 };
-        apply(&mut catalog, CatalogOp::RaiseLevel(raise));
         catalog
     }
 

@@ -16,11 +16,11 @@ use raft_types::Millis;
 use crate::base::clock::Clock;
 use crate::base::idempotency;
 use crate::base::window::Window;
+use crate::command::Batch;
 use crate::command::catalog::{
     CatalogAnswer, CatalogCommand, CatalogOp, CatalogRejection, CatalogReply, RejectionReason,
     ResourceKey, ResourceType,
 };
-use crate::command::{Batch, required_level};
 use crate::feature_level::Level;
 use crate::scan::RowName;
 use crate::{
@@ -85,9 +85,6 @@ impl Catalog {
     }
 
     fn reply(&mut self, now: Millis, command: &Bytes) -> Reply {
-        if !required_level(MachineKind::Catalog, command).is_met_by(self.cluster.level) {
-            return Reply::Unintelligible;
-        }
         let Ok(command) = CatalogCommand::decode(command.clone()) else {
             return Reply::Unintelligible;
         };
@@ -122,9 +119,7 @@ impl Catalog {
         if self.must_wait_for_restore(&op) {
             return CatalogAnswer::Rejected(rejection(RejectionReason::NoNodes, "restore"));
         }
-        if self.cluster.level >= Level::NINE
-            && let Err(rejection) = self.resources.admit(&op)
-        {
+        if let Err(rejection) = self.resources.admit(&op) {
             return CatalogAnswer::Rejected(rejection);
         }
         let touched = self.resources.touched_by(&op);
@@ -136,7 +131,6 @@ impl Catalog {
 
     fn perform(&mut self, now: Millis, op: CatalogOp) -> CatalogAnswer {
         let (cluster, resources) = (&mut self.cluster, &mut self.resources);
-        let level = cluster.level;
         let answer = match op {
             CatalogOp::RegisterNode(node) => cluster.register_node(node),
             CatalogOp::MoveGroup(placed) => cluster.move_group(placed),
@@ -167,11 +161,7 @@ impl Catalog {
             CatalogOp::CancelMoveTask(cancel) => resources.cancel_move_task(cluster, &cancel),
             CatalogOp::ReportMoveTask(report) => resources.report_move_task(cluster, report),
             CatalogOp::Transaction(command) => resources.transact(cluster, now, *command),
-            CatalogOp::OfType(_) => unreachable!("`into_op` gives what is inside"),
         };
-        if level < Level::SEVENTEEN && cluster.level >= Level::SEVENTEEN {
-            resources.migrate_streams(cluster);
-        }
         answer.unwrap_or_else(CatalogAnswer::Rejected)
     }
 }
@@ -207,7 +197,7 @@ impl StateMachine for Catalog {
         0
     }
 
-    /// The catalog raises its group ids and versions with a command, at every level: see
+    /// The catalog raises its group ids and versions with a command: see
     /// `cluster/recovery.rs`.
     fn skip_numbers(&mut self, _skip: Skip) {}
 

@@ -9,7 +9,7 @@ use bytes::Bytes;
 use raft_types::Millis;
 
 use super::Catalog;
-use super::resources::without_shards;
+use super::resources::{has_shard_rows, without_shards};
 use super::restore::RestoreRecord;
 use crate::base::clock::Clock;
 use crate::base::idempotency;
@@ -91,7 +91,7 @@ impl Catalog {
         let row = match name {
             RowName::Node(id) => encoded(&key, cluster.nodes.get(id)),
             RowName::NodeStanding(id) => encoded(&key, cluster.standings.get(id)),
-            RowName::Resource(stream) if cluster.has_shard_rows(stream) => {
+            RowName::Resource(stream) if has_shard_rows(stream) => {
                 encoded(&key, resources.records.get(stream).map(without_shards).as_ref())
             }
             RowName::Shard(stream, number) => {
@@ -275,7 +275,7 @@ impl Catalog {
             .chain(standings.map(|(id, _)| RowName::NodeStanding(*id)))
             .chain(closings.map(RowName::Closing))
             .chain(others.cloned().map(RowName::Resource))
-            .chain(resources.shard_names_from(cluster, first))
+            .chain(resources.shard_names_from(first))
     }
 }
 

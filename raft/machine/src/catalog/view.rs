@@ -10,7 +10,7 @@ use crate::command::catalog::{
     CatalogAnswer, GroupRecord, NodeRecord, Quota, ResourceKey, ResourceRecord, ResourceType,
 };
 use crate::command::move_tasks::MoveTask;
-use crate::feature_level::{Level, table};
+use crate::feature_level::Level;
 
 impl Catalog {
     /// The cluster's level.
@@ -119,14 +119,6 @@ impl Catalog {
         }
     }
 
-    /// Whether the cluster's level allows resources of a type. While a node runs an older version,
-    /// it may not.
-    pub fn may_have(&self, resource_type: ResourceType) -> bool {
-        let needed = u32::try_from(i32::from(resource_type)).ok();
-        let needed = needed.and_then(|number| table::RESOURCE_TYPES.level_of(number));
-        needed.is_some_and(|needed| needed <= self.cluster.level)
-    }
-
     /// A group.
     pub fn group(&self, id: GroupId) -> Option<&GroupRecord> {
         self.cluster.groups.get(&id.0)
@@ -147,12 +139,6 @@ impl Catalog {
     /// The groups from a number on, in order.
     pub fn groups_from(&self, first: GroupId) -> impl Iterator<Item = &GroupRecord> {
         self.cluster.groups.range(first.0..).map(|(_, record)| record)
-    }
-
-    /// Whether a name is held until its former groups have closed. Otherwise a node must not trust
-    /// a stale catalog.
-    pub fn holds_names(&self) -> bool {
-        self.cluster.holds_names()
     }
 
     /// Whether a deleted resource's name cannot be reused yet.

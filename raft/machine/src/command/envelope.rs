@@ -1,5 +1,5 @@
 //! The start of an envelope: a body that a node has encrypted under a KMS key before it proposed
-//! it. The rest is opaque here (`node/core/src/sealing`). Envelopes exist from level 10 on.
+//! it. The rest is opaque here (`node/core/src/sealing`).
 
 /// The first bytes of an envelope: a byte that starts neither UTF-8 nor a protobuf message, and the
 /// format's version. Two little-endian bytes follow: how much longer it is than its plain body.

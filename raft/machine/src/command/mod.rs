@@ -1,7 +1,7 @@
 //! The contents of a Raft log: batches of commands, and their replies.
 //!
-//! They are protobuf, so that neighbouring versions understand each other. Tags are permanent and
-//! never reused. Wire types (in `api`) and state types are separate and can change freely.
+//! They are protobuf, so that neighbouring versions understand each other. `raft/tags.txt` lists
+//! all tags. Wire types (in `api`) and state types are separate and can change freely.
 
 use bytes::Bytes;
 
@@ -14,7 +14,7 @@ pub mod items;
 pub mod move_tasks;
 pub mod producer;
 pub mod queue;
-mod required_level;
+mod raised_level;
 pub mod series;
 mod set_level;
 pub mod shard;
@@ -22,8 +22,8 @@ pub(crate) mod tier;
 pub mod topic;
 pub mod video;
 
-pub(crate) use required_level::operation_tag;
-pub use required_level::{RequiredLevel, required_level, without_newer};
+pub(crate) use raised_level::operation_tag;
+pub use raised_level::{raised_level, without_newer};
 pub use set_level::set_level;
 
 /// The payload of one normal log entry: commands that were gathered while the previous append was

@@ -16,14 +16,13 @@ use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
 
+use crate::Reply;
 use crate::base::clock::Clock;
 use crate::base::idempotency;
 use crate::base::outbox::Outbox;
 use crate::base::window::{Limits, Window};
 use crate::command::events::{Commit, Event, EventsCommand, EventsOp, EventsReply};
-use crate::command::required_level;
 use crate::feature_level::Level;
-use crate::{MachineKind, Reply};
 
 mod machine;
 
@@ -72,7 +71,7 @@ impl Events {
     pub(crate) fn new() -> Events {
         Events {
             clock: Clock::default(),
-            level: Level::ZERO,
+            level: Level::FIRST,
             entries: Outbox::default(),
             answers: Window::new(ANSWERS),
             waiting: BTreeMap::new(),
@@ -110,9 +109,6 @@ impl Events {
     }
 
     fn reply(&mut self, now: Millis, command: &Bytes) -> Reply {
-        if !required_level(MachineKind::Events, command).is_met_by(self.level) {
-            return Reply::Unintelligible;
-        }
         let Ok(EventsCommand { invocation, op: Some(op) }) = EventsCommand::decode(command.clone())
         else {
             return Reply::Unintelligible;

@@ -1,4 +1,5 @@
 use super::*;
+use crate::MachineKind;
 use crate::command::Batch;
 use crate::command::events::{Begin, Numbers};
 use crate::{Machine, Skip};

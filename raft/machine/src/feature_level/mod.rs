@@ -1,8 +1,5 @@
-//! Feature levels: `table` gives the level that each operation, field, row and message needs.
-//!
-//! [`raft_types::feature_level`] explains the mechanism.
+//! Feature levels, and how a node announces its own. [`raft_types::feature_level`] explains them.
 
-pub mod table;
 mod version;
 
 pub use raft_types::feature_level::{Level, LevelError};

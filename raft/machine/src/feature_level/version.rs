@@ -1,7 +1,7 @@
 //! What a node says of itself in [`NodeRecord::version`]: its release, its level, and whether an
 //! operator holds it.
 //!
-//! All three are in one string, such as `0.2.0+level.9.held`. The part after `+` is Semantic
+//! All three are in one string, such as `0.2.0+level.1.held`. The part after `+` is Semantic
 //! Versioning's build metadata.
 //!
 //! [`NodeRecord::version`]: crate::command::catalog::NodeRecord::version
@@ -26,7 +26,7 @@ pub struct NodeVersion {
 impl FromStr for NodeVersion {
     type Err = Infallible;
 
-    /// Any string is a version. One that names no level has [`Level::ZERO`].
+    /// Any string is a version. One that names no level has [`Level::FIRST`].
     fn from_str(text: &str) -> Result<NodeVersion, Infallible> {
         let (release, metadata) = text.split_once('+').unwrap_or((text, ""));
         let mut parts = metadata.split('.');
@@ -36,7 +36,7 @@ impl FromStr for NodeVersion {
         };
         Ok(NodeVersion {
             release: release.to_owned(),
-            level: level.map_or(Level::ZERO, Level),
+            level: level.map_or(Level::FIRST, Level),
             held: level.is_some() && parts.next() == Some("held"),
         })
     }
@@ -60,7 +60,7 @@ mod tests {
             (version.release.clone(), version.level, version.held, version.to_string())
         };
         for (text, level, held) in
-            [("0.2.0+level.8", Level::EIGHT, false), ("0.2.0+level.12.held", Level(12), true)]
+            [("0.2.0+level.2", Level(2), false), ("0.2.0+level.12.held", Level(12), true)]
         {
             let release = text.split('+').next().unwrap_or_default().to_owned();
             assert_eq!(read(text), (release, level, held, text.to_owned()));
@@ -68,7 +68,7 @@ mod tests {
         for foreign in
             ["", "0.1.0", "0.1.0+build.7", "0.1.0+level", "0.1.0+level.x.held", "0.1.0+held"]
         {
-            assert_eq!(read(foreign).1, Level::ZERO, "{foreign}");
+            assert_eq!(read(foreign).1, Level::FIRST, "{foreign}");
             assert!(!read(foreign).2, "{foreign}");
         }
     }

@@ -16,10 +16,10 @@ use super::base::idempotency;
 use super::base::index::{Index, Key};
 use super::base::window::{Limits, Window};
 use super::{MachineKind, Reply};
+use crate::command::Batch;
 use crate::command::items::{
     Conflict, Done, Item, ItemsAnswer, ItemsCommand, ItemsOp, ItemsReply, PutItem, WORK_PREFIX,
 };
-use crate::command::{Batch, required_level};
 use crate::feature_level::Level;
 use crate::{
     DeferredRows, Delta, ParkedMessages, Row, ScanCursor, Skip, StateMachine, Wake, WindowStats,
@@ -68,7 +68,7 @@ impl Items {
     pub(crate) fn new() -> Items {
         Items {
             clock: Clock::default(),
-            level: Level::ZERO,
+            level: Level::FIRST,
             by_number: BTreeMap::new(),
             keys: Index::new(),
             aliases: Index::new(),
@@ -77,7 +77,7 @@ impl Items {
             value_bytes: 0,
             work_items: 0,
             has_new_work: false,
-            invocations: Window::new(limits(Level::LATEST, 0)),
+            invocations: Window::new(limits(0)),
             touched: BTreeSet::new(),
             saved_last: 0,
             saved_meta: None,
@@ -97,16 +97,13 @@ impl Items {
 
     fn apply_batch(&mut self, batch: &Batch) -> Vec<Reply> {
         let now = self.clock.advance(batch.now_ms);
-        self.invocations.limit(limits(self.level, batch.remember_bytes));
+        self.invocations.limit(limits(batch.remember_bytes));
         self.invocations.expire(now);
         let commands = batch.commands.iter();
         commands.map(|command| self.reply(command)).collect()
     }
 
     fn reply(&mut self, command: &Bytes) -> Reply {
-        if !required_level(MachineKind::Items, command).is_met_by(self.level) {
-            return Reply::Unintelligible;
-        }
         let command = ItemsCommand::decode(command.clone()).ok();
         let answer = command.and_then(|command| self.perform(command.op?));
         answer.map_or(Reply::Unintelligible, reply)
@@ -196,16 +193,12 @@ impl Items {
 }
 
 /// The window's limits. `remember_bytes` comes from the batch; 0 means the default.
-fn limits(level: Level, remember_bytes: u64) -> Limits {
+fn limits(remember_bytes: u64) -> Limits {
     let bytes = match remember_bytes {
         0 => idempotency::QUEUE_BYTES,
         bytes => bytes,
     };
-    let mut limits = idempotency::limits(bytes);
-    if level >= Level::NINE {
-        limits.span = TOKEN_SPAN;
-    }
-    limits
+    Limits { span: TOKEN_SPAN, ..idempotency::limits(bytes) }
 }
 
 fn reply(answer: ItemsAnswer) -> Reply {

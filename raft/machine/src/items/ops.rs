@@ -13,7 +13,6 @@ use crate::command::items::{
     Done, Found, Full, Item, ItemWrite, ItemsAnswer, ItemsCommand, ItemsOp, ListItems, ReadItems,
     WriteItems,
 };
-use crate::feature_level::Level;
 
 /// Items that are read at a time.
 const READ_MAX: u32 = 1_000;
@@ -25,7 +24,7 @@ impl Items {
     /// After a conflict it would read the items again, and change them a second time.
     pub(super) fn write_once(&mut self, write: WriteItems) -> Option<ItemsAnswer> {
         let invocation = idempotency::key(&write.invocation);
-        let parameters = Parameters(if self.level >= Level::NINE { write.parameters } else { 0 });
+        let parameters = Parameters(write.parameters);
         if let Some(first) = invocation.and_then(|key| self.invocations.get(&key)) {
             return Some(match first.0 == 0 || *first == parameters {
                 true => ItemsAnswer::Done(Done {}),

@@ -112,7 +112,7 @@ impl Items {
 
     pub(crate) fn load(rows: impl IntoIterator<Item = (Bytes, Bytes)>) -> Result<Items, LoadError> {
         let (mut items, mut meta) = (Items::new(), None);
-        let mut invocations = WindowLoader::new(limits(Level::LATEST, 0));
+        let mut invocations = WindowLoader::new(limits(0));
         for (key, value) in rows {
             match key.first() {
                 Some(&tables::META) => meta = Some(decode_meta(value)?),

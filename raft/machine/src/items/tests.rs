@@ -1,14 +1,13 @@
 use super::*;
 use crate::Machine;
 use crate::command::items::{Full, ItemWrite, ListItems, ReadItems, RemoveItem, WriteItems};
-use crate::command::set_level;
 
 type Rows = Vec<(Bytes, Bytes)>;
 
 fn apply(items: &mut Machine, op: ItemsOp) -> ItemsAnswer {
     let mut replies = items.apply(&Batch {
         now_ms: 1_000,
-        commands: vec![set_level(Level::LATEST), ItemsCommand::encoded(op)],
+        commands: vec![ItemsCommand::encoded(op)],
         ..Batch::default()
     });
     let reply = replies.pop().and_then(Reply::into_message::<ItemsReply>);
@@ -86,9 +85,9 @@ fn a_key_has_16_bytes() {
     let mut items = Machine::new(MachineKind::Items);
     for key in [&b""[..], b"short"] {
         let put = PutItem { key: Bytes::from_static(key), ..PutItem::default() };
-        let commands = vec![set_level(Level::LATEST), ItemsCommand::encoded(ItemsOp::Put(put))];
+        let commands = vec![ItemsCommand::encoded(ItemsOp::Put(put))];
         let replies = items.apply(&Batch { commands, ..Batch::default() });
-        assert!(matches!(replies[1], Reply::Unintelligible), "{replies:?}");
+        assert!(matches!(replies[0], Reply::Unintelligible), "{replies:?}");
     }
 }
 
@@ -200,7 +199,7 @@ fn items_are_listed_in_the_order_of_their_keys() {
 }
 
 /// Whether an item is there after this: it is created, removed, and the first write comes again.
-fn comes_back(level: Level, pause_ms: u64) -> bool {
+fn comes_back(pause_ms: u64) -> bool {
     let create = ItemsOp::Write(WriteItems {
         writes: vec![ItemWrite { key: name(1), value: Some(Bytes::new()), ..ItemWrite::default() }],
         items_max: 1,
@@ -210,7 +209,7 @@ fn comes_back(level: Level, pause_ms: u64) -> bool {
     });
     let batch = |now_ms, op| Batch {
         now_ms,
-        commands: vec![set_level(level), ItemsCommand::encoded(op)],
+        commands: vec![ItemsCommand::encoded(op)],
         ..Batch::default()
     };
     let mut items = Machine::new(MachineKind::Items);
@@ -226,10 +225,8 @@ fn comes_back(level: Level, pause_ms: u64) -> bool {
 
 #[test]
 fn a_repeated_write_takes_effect_once_although_its_item_has_changed() {
-    assert!(!comes_back(Level::EIGHT, 299_999));
-    assert!(comes_back(Level::EIGHT, 300_000), "it is forgotten after five minutes");
-    assert!(!comes_back(Level::NINE, 599_999));
-    assert!(comes_back(Level::NINE, 600_000));
+    assert!(!comes_back(599_999));
+    assert!(comes_back(600_000));
 }
 
 #[test]

@@ -31,7 +31,7 @@ pub(super) enum CachedReply {
     SentOne(Original),
     /// The reply to a send.
     Sent(Box<[Original]>),
-    /// From level 17, the reply to a send without duplicates. Its ids are derived again.
+    /// The reply to a send without duplicates. Its ids are derived again.
     SentRun { context: ApplyContext, first: u64, count: u8 },
     /// The deliveries of a receive.
     Received(Box<[Receipt]>),

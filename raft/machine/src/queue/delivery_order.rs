@@ -5,7 +5,6 @@ use super::fair::Ready;
 use super::message_groups::MessageGroups;
 use crate::base::message::{MessageState, Turn};
 use crate::base::payload::Payload;
-use crate::feature_level::Level;
 
 /// The estimated memory of a message group, without its messages.
 const GROUP_BYTES: u64 = 300;
@@ -19,13 +18,12 @@ pub(super) enum DeliveryOrder {
 }
 
 impl DeliveryOrder {
-    pub(super) fn new(fifo: bool, level: Level) -> DeliveryOrder {
-        let mut order = match fifo {
-            true => DeliveryOrder::Fifo(MessageGroups::default()),
-            false => DeliveryOrder::Standard(Ready::default()),
-        };
-        order.set_level(level);
-        order
+    pub(super) fn new(fifo: bool) -> DeliveryOrder {
+        if fifo {
+            DeliveryOrder::Fifo(MessageGroups::default())
+        } else {
+            DeliveryOrder::Standard(Ready::default())
+        }
     }
 
     /// The approximate memory of the message groups.
@@ -37,16 +35,9 @@ impl DeliveryOrder {
         groups as u64 * GROUP_BYTES
     }
 
-    /// Sets the feature level.
-    pub(super) fn set_level(&mut self, level: Level) {
-        if let DeliveryOrder::Fifo(groups) = self {
-            groups.gives_before = level.is_set();
-        }
-    }
-
     /// Whether a message that comes back gets another turn.
     pub(super) fn takes_turns(&self) -> bool {
-        matches!(self, DeliveryOrder::Fifo(groups) if groups.gives_before)
+        matches!(self, DeliveryOrder::Fifo(_))
     }
 
     /// A message arrived or returned. `turn` looks up a ready message's turn.

@@ -1,8 +1,7 @@
 //! FIFO order and group locks, as recorded on AWS.
 //!
 //! A group delivers its messages in order, up to the first that is in flight or delayed. Groups
-//! take turns (`base/message.rs`), and a receive drains one group before the next. Before the
-//! queue's feature level is set, any message in flight locks its whole group.
+//! take turns (`base/message.rs`), and a receive drains one group before the next.
 //!
 //! [`share`] maps a message group to its partition.
 
@@ -19,12 +18,8 @@ pub(super) struct MessageGroups {
     by_name: BTreeMap<Arc<str>, MessageGroup>,
     /// Groups whose first message is ready, by its turn and its sequence.
     ready: BTreeMap<(Turn, u64), Arc<str>>,
-    /// How many of these have another message in flight.
-    divided: usize,
     /// The number of groups that have a message in flight.
     pub(super) in_flight: usize,
-    /// Whether a group gives what is before a message in flight: once the level is set.
-    pub(super) gives_before: bool,
 }
 
 /// One message group.
@@ -48,9 +43,9 @@ impl MessageGroup {
         self.in_flight
     }
 
-    /// Whether its first message is ready, and another one in flight.
-    fn is_divided(&self) -> bool {
-        self.ready.is_some() && self.in_flight > 0
+    /// Whether it can give a message now.
+    pub(super) fn is_open(&self) -> bool {
+        self.ready.is_some()
     }
 }
 
@@ -64,18 +59,9 @@ impl MessageGroups {
         self.by_name.get(name)
     }
 
-    /// Whether a group can give a message now.
-    pub(super) fn is_open(&self, group: &MessageGroup) -> bool {
-        group.ready.is_some()
-            && (self.gives_before || group.in_flight == 0 || planted(Bug::GroupUnlocked))
-    }
-
     /// How many groups can give a message now.
     pub(super) fn open_count(&self) -> usize {
-        match self.gives_before {
-            true => self.ready.len(),
-            false => self.ready.len() - self.divided,
-        }
+        self.ready.len()
     }
 
     /// A message arrived or returned. `turn` looks up a ready message's turn.
@@ -135,13 +121,11 @@ impl MessageGroups {
                 break;
             }
             let group = self.by_name.get(name).expect("a ready group has messages");
-            if self.is_open(group) {
-                let within_reach =
-                    |sequence: &u64| is_ready(*sequence) || planted(Bug::GroupUnlocked);
-                let reach = group.members().take_while(within_reach);
-                let ready = reach.filter(|sequence| is_ready(*sequence));
-                picked.extend(ready.take(max - picked.len()));
-            }
+
+            let within_reach = |sequence: &u64| is_ready(*sequence) || planted(Bug::GroupUnlocked);
+            let reach = group.members().take_while(within_reach);
+            let ready = reach.filter(|sequence| is_ready(*sequence));
+            picked.extend(ready.take(max - picked.len()));
         }
         picked
     }
@@ -154,7 +138,7 @@ impl MessageGroups {
         change: impl FnOnce(&mut MessageGroup),
     ) {
         let group = self.by_name.get_mut(name).expect("the group of a message is known");
-        let (was_ready, was_divided) = (group.ready, group.is_divided());
+        let was_ready = group.ready;
         self.in_flight -= usize::from(group.in_flight > 0);
         change(group);
         self.in_flight += usize::from(group.in_flight > 0);
@@ -164,8 +148,6 @@ impl MessageGroups {
             false => group.members().next().and_then(key),
         };
         let (ready, is_gone) = (group.ready, group.members.is_empty());
-        self.divided += usize::from(group.is_divided());
-        self.divided -= usize::from(was_divided);
         if was_ready != ready {
             if let Some(key) = was_ready {
                 self.ready.remove(&key);

@@ -21,15 +21,14 @@ use crate::base::dedup::{self, Deduplication};
 use crate::base::garbage::Garbage;
 use crate::base::idempotency;
 use crate::base::inbox::Inbox;
-use crate::base::message::Turn;
 use crate::base::window::Window;
+use crate::command::Batch;
 use crate::command::queue::{
     Configure, Delivered, Fence, Outcomes, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receipt,
     SetLevel,
 };
-use crate::command::{Batch, required_level};
 use crate::feature_level::Level;
-use crate::{MachineKind, Reply, Wake};
+use crate::{Reply, Wake};
 
 mod ages;
 mod attempts;
@@ -122,14 +121,14 @@ impl Queue {
     pub(crate) fn new() -> Queue {
         Queue {
             clock: Clock::default(),
-            level: Level::ZERO,
+            level: Level::FIRST,
             settings: Settings::default(),
             next_sequence: 1,
             last_purge: None,
             gone_until: None,
             judged_at: Millis::default(),
             redelay: None,
-            backlog: Backlog::new(false, Level::ZERO),
+            backlog: Backlog::new(false),
             deduplication: Deduplication::empty(),
             attempts: Attempts::empty(),
             invocations: Window::new(idempotency::limits(u64::MAX)),
@@ -167,9 +166,6 @@ impl Queue {
     }
 
     fn reply(&mut self, context: ApplyContext, command: &Bytes) -> Reply {
-        if !required_level(MachineKind::Queue, command).is_met_by(self.level) {
-            return Reply::Unintelligible;
-        }
         match QueueCommand::decode(command.clone()) {
             Ok(QueueCommand { op: Some(QueueOp::Describe(describe)), .. }) => {
                 self.describe(&describe)
@@ -203,7 +199,6 @@ impl Queue {
         let first = self.next_sequence;
         let answer = self.perform(context, op);
         let run = CachedReply::of_run(&answer, context, first..self.next_sequence);
-        let run = run.filter(|_| self.level >= Level::SEVENTEEN);
         if worth_remembering && let Some(remembered) = run.or_else(|| CachedReply::of(&answer)) {
             self.invocations.record(key, context.now, remembered);
         }
@@ -247,13 +242,7 @@ impl Queue {
     }
 
     fn set_level(&mut self, command: SetLevel) -> QueueAnswer {
-        let before = self.level;
-        self.level = before.max(Level(command.to));
-        self.backlog.order.set_level(self.level);
-        if !before.is_set() {
-            // Until now it was in no row, and replicas that were loaded may have another one.
-            self.backlog.last_turn = Turn::of_sequence(self.next_sequence - 1);
-        }
+        self.level = self.level.max(Level(command.to));
         QueueAnswer::Outcomes(Outcomes::default())
     }
 
@@ -275,9 +264,9 @@ impl Queue {
             };
             self.wakes.insert(Wake::Settings);
             if was_fifo != command.fifo {
-                let empty = Backlog::new(command.fifo, self.level);
+                let empty = Backlog::new(command.fifo);
                 let backlog = std::mem::replace(&mut self.backlog, empty);
-                self.backlog = backlog.into_kind(command.fifo, self.level);
+                self.backlog = backlog.into_kind(command.fifo);
             }
             self.drop_expired(context.now);
             self.judged_at = context.now;
@@ -297,7 +286,7 @@ struct Settings {
     fifo: bool,
     retention: Millis,
     deduplicate_by_group: bool,
-    /// How many partitions the queue has; 0 if only an older version has said anything.
+    /// How many partitions the queue has; 0 before the first settings.
     partitions: u32,
 }
 

@@ -117,7 +117,7 @@ impl Queue {
             DeliveryOrder::Fifo(groups) => {
                 let group = groups.get(message.payload().group());
                 group.is_some_and(|group| {
-                    groups.is_open(group) && group.members().next() == Some(sequence)
+                    group.is_open() && group.members().next() == Some(sequence)
                 })
             }
         })

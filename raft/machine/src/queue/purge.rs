@@ -17,7 +17,7 @@ impl Queue {
             Outcome::PurgeInProgress
         } else {
             self.last_purge = Some(context.now);
-            let mut empty = Backlog::new(self.settings.fifo, self.level);
+            let mut empty = Backlog::new(self.settings.fifo);
             empty.last_turn = self.backlog.last_turn;
             empty.outbox = Outbox::after(self.backlog.outbox.count());
             // Nothing here takes longer the more there is, and neither does the next cut.

@@ -3,7 +3,7 @@
 //! On a standard queue any handle of the message works, even after its timeout. That was recorded
 //! on AWS, although its reference mentions `MessageNotInflight`. So a late consumer can hide or
 //! release a message that another consumer now holds. A FIFO queue needs the latest handle, within
-//! its timeout. So does any queue before its feature level is set.
+//! its timeout.
 
 use raft_types::Millis;
 use raft_types::planted::{Bug, planted};
@@ -104,7 +104,7 @@ impl Queue {
         if !self.was_issued(receipt) {
             return Err(Outcome::NoSuchMessage);
         }
-        let takes_any = self.level.is_set() && !self.settings.fifo;
+        let takes_any = !self.settings.fifo;
         if takes_any && message.state() == MessageState::Leaving {
             return Err(Outcome::NoSuchMessage);
         }

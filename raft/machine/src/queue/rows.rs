@@ -220,10 +220,7 @@ impl Queue {
             level: self.level.0,
             gone_until_ms: self.gone_until.map(|time| time.0),
             redelay: self.redelay,
-            last_turn: match self.level.is_set() {
-                true => self.backlog.last_turn.0,
-                false => 0,
-            },
+            last_turn: self.backlog.last_turn.0,
         }
     }
 
@@ -373,11 +370,9 @@ fn load_backlog(
     chunks: Vec<Chunk>,
     outbox: Vec<(Bytes, Bytes)>,
 ) -> Result<Backlog, LoadError> {
-    let mut backlog = Backlog::new(meta.fifo, Level(meta.level));
+    let mut backlog = Backlog::new(meta.fifo);
     backlog.load(messages, chunks, meta.next_sequence)?;
-    if Level(meta.level).is_set() {
-        backlog.last_turn = Turn(meta.last_turn);
-    }
+    backlog.last_turn = Turn(meta.last_turn);
     backlog.load_recent(&meta.recent);
     backlog.changes.saved_end = meta.next_sequence;
     backlog.outbox = Outbox::after(meta.outbox);

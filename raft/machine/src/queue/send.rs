@@ -20,7 +20,6 @@ use crate::command::queue::{
     Accept, Claim, Claimed, Holder, Incoming, Outcome, Outcomes, QueueAnswer, Send, SendEntry,
     Sent, SentEntry,
 };
-use crate::feature_level::Level;
 
 impl Queue {
     pub(super) fn send(&mut self, context: ApplyContext, command: Send) -> QueueAnswer {
@@ -28,7 +27,7 @@ impl Queue {
         let entries = entries.map(|entry| {
             let next = self.next_sequence;
             let mut sent = SentEntry::from(&self.send_once(context, entry));
-            sent.is_duplicate = sent.sequence < next && self.level >= Level::TWELVE;
+            sent.is_duplicate = sent.sequence < next;
             sent
         });
         QueueAnswer::Sent(Sent { entries: entries.collect() })
@@ -44,7 +43,7 @@ impl Queue {
         let former = within.is_none().then_some(entry.group.as_str());
         let (known, id, now) = (&self.deduplication, &entry.deduplication_id, context.now);
         let original = known.get_at(&key, now);
-        let original = original.or_else(|| known.of_former_scope(self.level, id, former, now));
+        let original = original.or_else(|| known.of_former_scope(id, former, now));
         if let Some(original) = original {
             return *original;
         }
@@ -109,9 +108,7 @@ impl Queue {
 
     pub(super) fn accept(&mut self, context: ApplyContext, command: Accept) -> QueueAnswer {
         for (origin, count) in command.ended_origins() {
-            if self.level.is_set() {
-                self.inbox.end_before(origin, count);
-            }
+            self.inbox.end_before(origin, count);
         }
         for message in command.messages {
             if self.inbox.arrives(command.origin, message.number) {
@@ -124,7 +121,7 @@ impl Queue {
 
     /// A message from another queue is not deduplicated: it was already accepted once.
     fn take_in(&mut self, context: ApplyContext, message: &Incoming) {
-        if message.published && self.level.is_set() {
+        if message.published {
             self.send_once(
                 context,
                 &SendEntry {

@@ -7,15 +7,11 @@ use super::Queue;
 use crate::command::Batch;
 use crate::command::queue::{
     Configure, Delivered, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receive, Send, SendEntry,
-    SetLevel,
 };
-use crate::feature_level::Level;
 
-/// A queue of the latest level at 1 s, with this retention.
+/// A queue at 1 s, with this retention.
 pub(super) fn queue(retention_ms: u64) -> Queue {
     let mut queue = Queue::new();
-    let to = Level::LATEST.0;
-    apply(&mut queue, 1_000, QueueOp::SetLevel(SetLevel { to }));
     configure(&mut queue, 1_000, retention_ms);
     queue
 }

@@ -95,11 +95,8 @@ impl Queue {
                     changed.iter().map(|(_, m)| m.payload().group()).collect();
                 let changed: Vec<&MessageGroup> =
                     changed.into_iter().filter_map(|name| groups.get(name)).collect();
-                let before = changed.iter().filter(|group| groups.is_open(group)).count();
-                let after = changed
-                    .iter()
-                    .filter(|group| self.opens(group, now, groups.gives_before))
-                    .count();
+                let before = changed.iter().filter(|group| group.is_open()).count();
+                let after = changed.iter().filter(|group| self.opens(group, now)).count();
                 groups.open_count() - before + after
             }
         };
@@ -184,17 +181,11 @@ impl Queue {
         due.filter_map(|sequence| Some((sequence, self.backlog.get(sequence)?)))
     }
 
-    /// Whether a batch at `now` would find a group open, which may give what is before a message in
-    /// flight or not.
-    fn opens(&self, group: &MessageGroup, now: Millis, gives_before: bool) -> bool {
+    /// Whether a batch at `now` would find a group open.
+    fn opens(&self, group: &MessageGroup, now: Millis) -> bool {
         let members = group.members().filter_map(|sequence| self.backlog.get(sequence));
-        let in_flight =
-            |message: &Cow<'_, Message>| matches!(message.state(), MessageState::InFlight(_));
-        let is_over = |m: Cow<'_, Message>| m.state().is_ready_at(now) || self.is_expired(&m, now);
-        let mut held = members.clone().filter(in_flight).take(group.in_flight());
-        let unlocked = gives_before || held.all(is_over);
         let mut remaining = members.filter(|message| !self.is_expired(message, now));
-        unlocked && remaining.next().is_some_and(|first| first.state().is_ready_at(now))
+        remaining.next().is_some_and(|first| first.state().is_ready_at(now))
     }
 
     /// The statistics at `now`. At most `changes_max` timers that ended since the last batch are

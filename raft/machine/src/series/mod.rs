@@ -11,13 +11,12 @@ use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
 
+use crate::Reply;
 use crate::base::clock::Clock;
 use crate::base::idempotency;
 use crate::base::window::{Limits, Window};
-use crate::command::required_level;
 use crate::command::series::{SeriesCommand, SeriesOp, SeriesReply, Tick, Update, Write};
 use crate::feature_level::Level;
-use crate::{MachineKind, Reply};
 
 mod history;
 mod machine;
@@ -100,7 +99,7 @@ impl Series {
     pub(crate) fn new() -> Series {
         Series {
             clock: Clock::default(),
-            level: Level::ZERO,
+            level: Level::FIRST,
             answers: Window::new(ANSWERS),
             entries: Table::default(),
             count: 0,
@@ -118,7 +117,6 @@ impl Series {
     }
 
     fn reply(&mut self, now: Millis, command: &Bytes) -> Option<Reply> {
-        required_level(MachineKind::Series, command).is_met_by(self.level).then_some(())?;
         let command = SeriesCommand::decode(command.clone()).ok()?;
         let key = idempotency::key(&command.invocation);
         if let Some(key) = key

@@ -1,4 +1,5 @@
 use super::*;
+use crate::MachineKind;
 use crate::command::Batch;
 use crate::command::series::{List, Point, Read, TimeRange};
 use crate::{FromFiles, Machine};

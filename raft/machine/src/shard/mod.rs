@@ -26,12 +26,12 @@ use super::base::window::Window;
 use super::{MachineKind, Reply};
 use crate::base::origin::LogEntry;
 use crate::base::payload::Stored;
+use crate::command::Batch;
 use crate::command::buffer::Buffer;
 use crate::command::shard::{
     Configure, Done, Placed, PutRecords, RecordEntry, ShardAnswer, ShardCommand, ShardOp,
     ShardRejection, ShardReply,
 };
-use crate::command::{Batch, required_level};
 use crate::feature_level::Level;
 use crate::tier::{Objects, Tiered};
 use crate::{
@@ -96,7 +96,7 @@ impl Shard {
     pub(crate) fn new() -> Shard {
         Shard {
             clock: Clock::default(),
-            level: Level::ZERO,
+            level: Level::FIRST,
             settings: Configure::default(),
             is_closed: false,
             objects: Objects::default(),
@@ -134,9 +134,6 @@ impl Shard {
     }
 
     fn reply(&mut self, now: Millis, command: &Bytes) -> Reply {
-        if !required_level(MachineKind::Shard, command).is_met_by(self.level) {
-            return Reply::Unintelligible;
-        }
         let command = ShardCommand::decode(command.clone()).ok();
         let answer =
             command.and_then(|command| self.perform(now, &command.invocation, command.op?));
@@ -308,7 +305,7 @@ impl StateMachine for Shard {
     /// Sequence numbers, iterators and consumers' checkpoints contain record indexes. A block has
     /// consecutive indexes, so the open one is sealed first. A closed shard has missed no record.
     fn skip_numbers(&mut self, skip: Skip) {
-        self.objects.skip(skip, self.level);
+        self.objects.skip(skip);
         if self.is_closed {
             return;
         }

@@ -1,7 +1,7 @@
 //! The encoding of records within a block, and block summaries.
 //!
 //! Each record has a 14-byte header: arrival time (8), data length (4) and partition key length
-//! (2), all little-endian. The key and the data follow. From level 10 on, the highest bit of
+//! (2), all little-endian. The key and the data follow. The highest bit of
 //! the data length says that the data is an envelope.
 
 use std::ops::Range;

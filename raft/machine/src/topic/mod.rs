@@ -25,8 +25,8 @@ use super::base::settings::split_leading;
 use super::base::window::Window;
 use super::{MachineKind, Reply, Wake};
 use crate::base::payload::Stored;
+use crate::command::Batch;
 use crate::command::topic::{Configure, Done, TopicAnswer, TopicCommand, TopicOp, TopicReply};
-use crate::command::{Batch, required_level};
 use crate::feature_level::Level;
 use crate::tier::{Objects, Tiered};
 use crate::{
@@ -85,7 +85,7 @@ impl Topic {
     pub(crate) fn new() -> Topic {
         Topic {
             clock: Clock::default(),
-            level: Level::ZERO,
+            level: Level::FIRST,
             settings: Configure::default(),
             log: Log::new(),
             objects: Objects::default(),
@@ -125,9 +125,6 @@ impl Topic {
     }
 
     fn reply(&mut self, context: ApplyContext, command: &Bytes) -> Reply {
-        if !required_level(MachineKind::Topic, command).is_met_by(self.level) {
-            return Reply::Unintelligible;
-        }
         match TopicCommand::decode(command.clone()) {
             Ok(TopicCommand { invocation, op: Some(op) }) => {
                 Reply::of(TopicReply { answer: Some(self.perform(context, &invocation, op)) })
@@ -144,12 +141,7 @@ impl Topic {
             TopicOp::Accept(accept) => self.accept(context, &accept),
             TopicOp::Advance(advance) => self.advance(&advance),
             TopicOp::CatchUp(subscriber) => self.catch_up(subscriber),
-            TopicOp::Subscribe(mut subscribe) => {
-                if let Some(wanted) = &mut subscribe.subscription
-                    && self.level < Level::NINE
-                {
-                    wanted.principal.clear();
-                }
+            TopicOp::Subscribe(subscribe) => {
                 let wanted = subscribe.subscription.clone().unwrap_or_default();
                 let change = |topic: &mut Topic| topic.subscribe(context, subscribe);
                 self.change_once(context, invocation, wanted, change)
@@ -183,9 +175,7 @@ impl Topic {
         if !self.subscriptions.has_confirmed() {
             self.progress.advance(self.log.last());
         }
-        if self.level >= Level::NINE {
-            self.pass_gap();
-        }
+        self.pass_gap();
         let archive = Millis(self.settings.archive_ms);
         self.expire_objects(now);
         self.log.remove_until(self.progress.least(), now, archive);
@@ -233,7 +223,7 @@ impl StateMachine for Topic {
     }
 
     fn skip_numbers(&mut self, skip: Skip) {
-        self.objects.skip(skip, self.level);
+        self.objects.skip(skip);
         self.recover(skip);
     }
 

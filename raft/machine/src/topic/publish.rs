@@ -64,7 +64,7 @@ impl Topic {
         let former = within.is_none().then_some(entry.group.as_str());
         let (known, id, now) = (&self.deduplication, &entry.deduplication_id, context.now);
         let original = known.get_at(&key, now);
-        let original = original.or_else(|| known.of_former_scope(self.level, id, former, now));
+        let original = original.or_else(|| known.of_former_scope(id, former, now));
         if let Some(original) = original
             && !planted(Bug::DuplicatePublished)
         {

@@ -6,15 +6,13 @@
 
 use super::Topic;
 use crate::command::topic::{Grown, Spread};
-use crate::feature_level::Level;
 
 /// Spreads of one subscription. Further growth goes unused until old messages leave the log.
 const SPREADS_MAX: usize = 16;
 
 impl Topic {
     pub(super) fn spread(&mut self, grown: Grown) {
-        let found = self.subscriptions.get(grown.subscription);
-        let Some(found) = found.filter(|_| self.level >= Level::NINE) else {
+        let Some(found) = self.subscriptions.get(grown.subscription) else {
             return;
         };
         // Group ids only rise, so a lower one comes from a node with an outdated catalog.

@@ -21,7 +21,6 @@ use crate::command::topic::{
     Confirm, Done, List, Listed, Replay, SUBSCRIPTION_BYTES_MAX, SetSubscription, Subscribe,
     Subscription, TopicAnswer, TopicRejection, Unsubscribe,
 };
-use crate::feature_level::Level;
 
 /// Its number is part of a queue's name for it: see
 /// [`origin_of_subscription`](crate::command::queue::origin_of_subscription).
@@ -38,7 +37,7 @@ impl Topic {
         let of_endpoint =
             |endpoint: &str| self.subscriptions.of_endpoint(&wanted.protocol, endpoint);
         let existing = of_endpoint(&wanted.endpoint)
-            .or_else(|| of_endpoint(&arn_partition::alias(self.level, &wanted.endpoint)?));
+            .or_else(|| of_endpoint(&arn_partition::alias(&wanted.endpoint)?));
         if let Some(existing) = existing {
             let same = |(name, value): (&String, &String)| {
                 existing.attributes.get(name).map_or("", String::as_str) == value
@@ -48,12 +47,12 @@ impl Topic {
                 false => rejected(TopicRejection::SubscriptionDiffers),
             };
         }
-        let quota = command.quota.filter(|_| self.level >= Level::NINE);
-        let is_full = quota.is_some_and(|quota| self.subscriptions.count() >= u64::from(quota));
+        let is_full =
+            command.quota.is_some_and(|quota| self.subscriptions.count() >= u64::from(quota));
         if is_full || self.subscriptions.last >= NUMBER_MAX {
             return rejected(TopicRejection::TooManySubscriptions);
         }
-        if self.is_too_large(&wanted, 0) {
+        if is_too_large(&wanted, 0) {
             return rejected(TopicRejection::SubscriptionTooLarge);
         }
         self.subscriptions.last += 1;
@@ -129,7 +128,7 @@ impl Topic {
                 false => subscription.attributes.insert(name, value),
             };
         }
-        if self.is_too_large(&subscription, bytes_before) {
+        if is_too_large(&subscription, bytes_before) {
             return rejected(TopicRejection::SubscriptionTooLarge);
         }
         let version = self.subscriptions.version;
@@ -141,12 +140,6 @@ impl Topic {
             self.subscriptions.version = version;
         }
         answer
-    }
-
-    /// Whether a subscription has grown beyond its bound.
-    fn is_too_large(&self, subscription: &Subscription, bytes_before: usize) -> bool {
-        self.level >= Level::NINE
-            && subscription.encoded_len() > SUBSCRIPTION_BYTES_MAX.max(bytes_before)
     }
 
     pub(super) fn unsubscribe(
@@ -220,7 +213,7 @@ impl Topic {
 
     /// Answers a `Subscribe` with the subscription as it was found, and counts the reminder.
     fn subscribe_again(&mut self, now: Millis, found: Subscription) -> TopicAnswer {
-        if !found.is_pending() || self.level < Level::NINE {
+        if !found.is_pending() {
             return TopicAnswer::Subscription(found);
         }
         let waited_ms = now.0.saturating_sub(found.waits_since_ms);
@@ -274,6 +267,11 @@ pub(super) fn rejected(why: TopicRejection) -> TopicAnswer {
     TopicAnswer::Rejected(why.into())
 }
 
+/// Whether a subscription has grown beyond its bound.
+fn is_too_large(subscription: &Subscription, bytes_before: usize) -> bool {
+    subscription.encoded_len() > SUBSCRIPTION_BYTES_MAX.max(bytes_before)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -298,21 +296,18 @@ mod tests {
     }
 
     #[test]
-    fn the_principal_is_kept_from_level_nine_on() {
-        for (level, kept) in [(Level::EIGHT, ""), (Level::NINE, "user")] {
-            let mut topic = Topic::new();
-            topic.level = level;
-            let subscribe = Subscribe {
-                subscription: Some(Subscription {
-                    principal: "user".to_owned(),
-                    ..Subscription::default()
-                }),
-                ..Subscribe::default()
-            };
-            let context = ApplyContext { now: Millis(1), seed: 1 };
-            topic.perform(context, b"", TopicOp::Subscribe(subscribe));
-            assert_eq!(topic.subscriptions.get(1).unwrap().principal, kept);
-        }
+    fn the_principal_is_kept() {
+        let mut topic = Topic::new();
+        let subscribe = Subscribe {
+            subscription: Some(Subscription {
+                principal: "user".to_owned(),
+                ..Subscription::default()
+            }),
+            ..Subscribe::default()
+        };
+        let context = ApplyContext { now: Millis(1), seed: 1 };
+        topic.perform(context, b"", TopicOp::Subscribe(subscribe));
+        assert_eq!(topic.subscriptions.get(1).unwrap().principal, "user");
     }
 
     const FIRST: &[u8] = &[1; 16];

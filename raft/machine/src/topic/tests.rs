@@ -1,5 +1,4 @@
 use super::*;
-use crate::command::set_level;
 use crate::command::topic::{
     Accept, Advance, Behind, Confirm, List, Publish, PublishEntry, Replay, SetSubscription,
     Subscribe, Subscription, TopicRejection, Unsubscribe,
@@ -16,7 +15,7 @@ pub(super) fn apply(
     let mut replies = topic.apply(&Batch {
         now_ms,
         seed: now_ms,
-        commands: vec![set_level(Level::LATEST), command.encode_to_vec().into()],
+        commands: vec![command.encode_to_vec().into()],
         ..Batch::default()
     });
     let reply = replies.pop().and_then(Reply::into_message::<TopicReply>);

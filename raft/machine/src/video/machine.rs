@@ -131,7 +131,7 @@ impl StateMachine for Video {
     /// Open fragments may have lost parts, so their reservations become void. Positions stay
     /// gapless, because playlists count by them.
     fn skip_numbers(&mut self, skip: Skip) {
-        self.objects.skip(skip, self.level());
+        self.objects.skip(skip);
         self.meta.reserved = self.reserve() + skip.numbers();
         self.meta.void = self.meta.reserved;
         self.notifications.skip(skip.numbers());

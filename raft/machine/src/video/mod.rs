@@ -15,12 +15,10 @@ use prost::Message as _;
 
 use crate::base::blocks::Blocks;
 use crate::base::outbox::Outbox;
-use crate::command::required_level;
 use crate::command::shard::Configure;
 use crate::command::video::{Close, Fragment, Notification, VideoCommand, VideoOp, VideoReply};
-use crate::feature_level::Level;
 use crate::tier::Objects;
-use crate::{MachineKind, Reply, tables};
+use crate::{Reply, tables};
 
 mod machine;
 mod pages;
@@ -58,7 +56,8 @@ pub struct Video {
 struct Meta {
     #[prost(uint64, tag = "1")]
     now_ms: u64,
-    #[prost(uint32, tag = "2")]
+    /// A new stream has the first level.
+    #[prost(uint32, tag = "2", default = "1")]
     level: u32,
     /// Its `kept_since_ms` only rises.
     #[prost(message, required, tag = "3")]
@@ -103,9 +102,6 @@ impl Video {
     }
 
     fn reply(&mut self, command: &Bytes) -> Reply {
-        if !required_level(MachineKind::Video, command).is_met_by(Level(self.meta.level)) {
-            return Reply::Unintelligible;
-        }
         let Ok(VideoCommand { op: Some(op) }) = VideoCommand::decode(command.clone()) else {
             return Reply::Unintelligible;
         };

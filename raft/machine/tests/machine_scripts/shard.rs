@@ -5,7 +5,6 @@
 //!     recall call=KEY                      what the call has put
 //!     produce a b producer=1 sequence=1 [digest=0] [ancestors=unasked]
 //!     crowd producers=9                    one record from each of these producers
-//!     level to=15
 //!     close
 //!     expire                               a leader's tick
 //!     read [from=0] [since=TIME] [max=9]   records with their times, and where to go on
@@ -15,7 +14,6 @@
 use bytes::Bytes;
 use prost::Message;
 use raft_machine::command::producer::Produce;
-use raft_machine::command::queue::SetLevel;
 use raft_machine::command::shard::{
     CloseShard, Configure, Expire, Placed, PutRecords, ReadRecords, Recall, RecordEntry,
     ShardAnswer, ShardCommand, ShardOp, ShardRejection, ShardReply, Span,
@@ -99,9 +97,6 @@ impl Interpreter for Script {
                     self.obey(&format!("produce x producer={id} sequence=1"));
                 }
                 return Vec::new();
-            }
-            "level" => {
-                ShardOp::SetLevel(SetLevel { to: line.number("to").expect("a level") as u32 })
             }
             "recall" => ShardOp::Recall(Recall {}),
             "close" => ShardOp::Close(CloseShard {}),

@@ -21,7 +21,6 @@ use raft_machine::command::shard::Configure;
 use raft_machine::command::video::{
     Append, Close, Fragment, List, ReadPart, Select, VideoCommand, VideoOp, VideoReply,
 };
-use raft_machine::feature_level::Level;
 use raft_machine::video::Video;
 use raft_machine::{FromFiles, Machine, MachineKind, Row, Skip};
 use raft_types::Millis;
@@ -172,7 +171,7 @@ impl Script {
                 }];
             }
             "recover" => {
-                let skip = Skip::between((Level::LATEST, 0), (Level::LATEST, 1));
+                let skip = Skip::between(0, 1);
                 self.machine.skip_numbers(skip.expect("one epoch"));
             }
             verb => {

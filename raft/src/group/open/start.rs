@@ -21,8 +21,9 @@ use crate::group::replica::Replica;
 use crate::group::state_machine::{Installed, StateMachine};
 use crate::group::types::Vote;
 use crate::group::{Group, Prelude, RaftHandle};
+use crate::machine::Machine;
 use crate::planted::{Bug, planted};
-use crate::types::{GroupId, MachineKind};
+use crate::types::GroupId;
 
 impl Opening<'_> {
     /// Starts the replica. `vote` is its last vote, and `opened_in` the epoch of that vote.

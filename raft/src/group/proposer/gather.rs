@@ -13,7 +13,7 @@ use tokio::sync::mpsc;
 use tokio::time::Instant;
 
 use super::{Gatherer, Proposal, Unread, Waiting};
-use crate::command::{Batch, required_level};
+use crate::command::{Batch, raised_level};
 use crate::feature_level::Level;
 use crate::group::replica::Replica;
 use crate::group::types::{Payload, Replies, StoredMembership, TypeConfig};
@@ -138,9 +138,14 @@ impl Gatherer {
             )
         });
         let remember_bytes = self.memory.share(remembered);
+        // The machine's level after a command. `None` if this node does not know that level.
+        let level_after = |level: Level, command: &[u8]| match raised_level(kind, command) {
+            Some(to) => (to <= self.env.level).then_some(level.max(to)),
+            None => Some(level),
+        };
         for command in prelude {
             // A later leader will propose what this node may not.
-            if let Some(then) = required_level(kind, &command).then(level, self.env.level) {
+            if let Some(then) = level_after(level, &command) {
                 level = then;
                 commands.push(command);
             }
@@ -148,14 +153,13 @@ impl Gatherer {
         let mut bytes = 0;
         let mut next = Some(first);
         while let Some(Proposal { command, reply_to }) = next {
-            match required_level(kind, &command).then(level, self.env.level) {
+            match level_after(level, &command) {
                 Some(then) => {
                     level = then;
                     bytes += command.len();
                     commands.push(command);
                     waiting.push(reply_to);
                 }
-                // Replicas of that level would not understand it.
                 None => reply_to.send(Ok(Reply::Unintelligible)),
             }
             let full = bytes >= BATCH_BYTES_MAX || waiting.len() >= BATCH_COMMANDS_MAX;
@@ -167,7 +171,7 @@ impl Gatherer {
         }
         let batch =
             Batch { now_ms: now.0, seed: self.env.random.next_u64(), commands, remember_bytes };
-        let stamped = if planted(Bug::LevelTooEarly) { Level::ZERO } else { level };
+        let stamped = if planted(Bug::LevelTooEarly) { Level::FIRST } else { level };
         (batch, stamped, waiting)
     }
 

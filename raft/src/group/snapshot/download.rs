@@ -11,7 +11,6 @@ use tokio::time::Instant;
 use tonic::{Code, Status};
 
 use super::fetch::{Fetch, Fetched};
-use crate::feature_level::Level;
 use crate::group::open::GroupDeps;
 use crate::group::replica::Replica;
 use crate::group::wire;
@@ -189,9 +188,7 @@ impl Download<'_> {
         own: Option<&Replica>,
     ) -> Result<Option<pb::HeldPayloads>, StoreError> {
         let (store, group) = (&self.deps.checkpointer, self.group);
-        if self.deps.env.level < Level::SEVENTEEN {
-            return Ok(None);
-        }
+
         let staged =
             || store.run(group, move |store| Ok(store.staged_payloads(group).into_bounds()));
         let mut bounds = match fetch.as_of {

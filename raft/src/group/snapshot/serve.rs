@@ -97,12 +97,10 @@ impl Group {
         sender.touch();
         let progress = &mut *progress;
         let lacking_bytes = progress.omissions.count(progress.drawn.drain(..count));
-        if self.deps.env.level >= Level::SEVENTEEN {
-            // Read after the rows, so that it covers them.
-            chunk.applied = self.replica.view(|state| state.applied.as_ref().map(wire::log_id_to));
-            chunk.omits = progress.omissions.held.is_some();
-            chunk.lacking_bytes = lacking_bytes;
-        }
+        // Read after the rows, so that it covers them.
+        chunk.applied = self.replica.view(|state| state.applied.as_ref().map(wire::log_id_to));
+        chunk.omits = progress.omissions.held.is_some();
+        chunk.lacking_bytes = lacking_bytes;
         progress.last = Some(chunk.clone());
         Ok(chunk)
     }
@@ -118,8 +116,8 @@ impl Group {
             confirmed.map_err(|e| Status::failed_precondition(e.to_string()))?;
         }
         let held = match &request.held {
-            Some(held) if self.deps.env.level >= Level::SEVENTEEN => self.accept_held(held).await?,
-            _ => None,
+            Some(held) => self.accept_held(held).await?,
+            None => None,
         };
         let omissions = Omissions::new(held, self.replica.read(Machine::stored_bytes));
         let id = self.deps.env.random.next_u64().max(1);

@@ -93,7 +93,7 @@ impl StateMachine {
         let EntryPayload::Normal(payload) = &entry.payload else {
             return None;
         };
-        let log = self.shard_log.as_ref().filter(|_| payload.level >= Level::SEVENTEEN)?;
+        let log = self.shard_log.as_ref()?;
         log.set_retention(if leads { Retention::Read } else { Retention::Kept });
         Some(LogEntry { index: LogIndex(entry.log_id.index), bytes: payload.entry(&entry.log_id)? })
     }
@@ -123,10 +123,6 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
             let (entry, responder) = item.inspect_err(|error| self.reject(error))?;
             let log_id = entry.log_id;
             let mark = self.probe.as_ref().map(|_| mark(&log_id, &encode_entry(&entry)));
-            let level = match &entry.payload {
-                EntryPayload::Normal(payload) => payload.level,
-                EntryPayload::Blank | EntryPayload::Membership(_) => Level::ZERO,
-            };
             let (batch, marked) = match &entry.payload {
                 EntryPayload::Normal(payload) => {
                     let marked = Mark::in_batch(payload.batch());
@@ -140,7 +136,7 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
                     s.membership = StoredMembership::new(Some(log_id), membership);
                 }
                 let before = s.applied.replace(log_id);
-                epoch::skip_numbers(&mut s.machine, before, log_id, level);
+                epoch::skip_numbers(&mut s.machine, before, log_id);
                 if let Some(source) = source {
                     s.machine.trace(source);
                 }

@@ -7,8 +7,6 @@ use std::time::Duration;
 use tokio::sync::{mpsc, oneshot};
 
 use super::{Link, QUEUE_BYTES_MAX, Shared, weight};
-use crate::feature_level::Level;
-use crate::peers::feature_level;
 use crate::peers::pb::frame::Body;
 use crate::peers::pb::{self, Frame};
 use crate::types::{GroupId, NodeId};
@@ -96,11 +94,6 @@ impl Link {
     ) -> Result<(u64, oneshot::Receiver<Body>), CallError> {
         if !self.is_connected() {
             return Err(CallError::Unreachable(self.node));
-        }
-        let known = Level(self.shared.level.load(Ordering::Relaxed));
-        if feature_level::needed(&body) > known {
-            let reason = format!("it knows levels up to {known}, and not this call");
-            return Err(CallError::Failed(self.node, reason));
         }
         let call = self.shared.next_call.fetch_add(1, Ordering::Relaxed);
         let (reply_to, reply) = oneshot::channel();

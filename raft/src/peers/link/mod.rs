@@ -60,8 +60,6 @@ struct Shared {
     address: Arc<Mutex<PeerAddresses>>,
     next_call: AtomicU64,
     connected: AtomicBool,
-    /// The highest level that the node knows, as it said when the stream was opened.
-    level: AtomicU32,
     /// Bytes of the calls that wait for the writer.
     queued: AtomicUsize,
     pending: Mutex<FxHashMap<u64, oneshot::Sender<Body>>>,
@@ -78,7 +76,6 @@ impl Shared {
             address,
             next_call: AtomicU64::new(1),
             connected: AtomicBool::new(false),
-            level: AtomicU32::new(0),
             queued: AtomicUsize::new(0),
             pending: Mutex::default(),
             unanswered: Counters::default(),
@@ -90,7 +87,6 @@ impl Shared {
     /// The other node has accepted a stream. Calls may use it, unless that node is too old.
     fn opened(&self, ends: &Ends, known: Level) -> Result<(), tonic::Status> {
         feature_level::check(ends.node, known, Level(ends.required.load(Ordering::Relaxed)))?;
-        self.level.store(known.0, Ordering::Relaxed);
         self.connected.store(true, Ordering::Relaxed);
         self.attempted.notify_waiters();
         Ok(())

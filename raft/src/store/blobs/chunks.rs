@@ -18,8 +18,8 @@ pub(super) struct Entry {
     pub(super) list_at: u64,
     pub(super) list_bytes: u32,
     pub(super) list_checksum: u32,
-    /// The offset of the list's second copy. Versions before level 17 write none, and ignore it.
-    pub(super) copy_at: Option<u64>,
+    /// The offset of the list's second copy.
+    pub(super) copy_at: u64,
     /// How many payloads it was written with.
     pub(super) payloads: u64,
     /// The live messages, counted from the chunk's first sequence.
@@ -44,8 +44,8 @@ struct ChunkRecord {
     list_bytes: u32,
     #[prost(fixed32, tag = "4")]
     list_checksum: u32,
-    #[prost(uint64, optional, tag = "15")]
-    copy_at: Option<u64>,
+    #[prost(uint64, tag = "15")]
+    copy_at: u64,
     #[prost(uint64, tag = "5")]
     payloads: u64,
     #[prost(bytes = "bytes", tag = "6")]
@@ -54,7 +54,6 @@ struct ChunkRecord {
     with_row: Bytes,
     #[prost(bool, tag = "8")]
     is_run: bool,
-    /// Older versions ignore it, and read the list.
     #[prost(bytes = "bytes", tag = "12")]
     summary: Bytes,
 }
@@ -140,7 +139,7 @@ fn key(first: u64) -> Bytes {
 impl Entry {
     /// The offsets of its list's copies.
     pub(super) fn lists(&self) -> impl Iterator<Item = u64> {
-        [self.list_at].into_iter().chain(self.copy_at)
+        [self.list_at, self.copy_at].into_iter()
     }
 
     /// Reads one of them.
@@ -154,6 +153,7 @@ impl Entry {
         Entry {
             file,
             list_at,
+            copy_at: list_at + list.len() as u64,
             list_bytes: u32::try_from(list.len()).expect("a list is far smaller than 4 GiB"),
             list_checksum: crc32c::crc32c(list),
             payloads,

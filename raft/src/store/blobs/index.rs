@@ -188,7 +188,7 @@ fn wrong(error: LoadError) -> StoreError {
 
 pub(super) fn read_list(file: &dyn DiskFile, entry: &Entry) -> Result<Bytes, StoreError> {
     let list = entry.read_list_at(file, entry.list_at);
-    let list = list.or_else(|error| entry.read_list_at(file, entry.copy_at.ok_or(error)?));
+    let list = list.or_else(|_| entry.read_list_at(file, entry.copy_at));
     list.map(Bytes::from).map_err(|error| match files::unreadable(error) {
         // A bad sector concerns one group. The error may pass, so nothing is set aside.
         StoreError::Reading(reason) => StoreError::Unrepaired(reason),

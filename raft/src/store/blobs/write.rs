@@ -219,9 +219,9 @@ impl ActiveFile {
 
     /// Appends a chunk's list twice, because no other replica has it.
     pub(super) fn append_list(&mut self, list: &[u8], payloads: u64) -> Result<Entry, StoreError> {
-        let mut entry = Entry::new(self.number, self.end, list, payloads);
+        let entry = Entry::new(self.number, self.end, list, payloads);
+        // The second copy replaces a damaged first one.
         self.append(list)?;
-        entry.copy_at = Some(self.end);
         self.append(list)?;
         Ok(entry)
     }

@@ -24,8 +24,6 @@ use crate::types::GroupId;
 const MAGIC: [u8; 8] = *b"MRCHKPNT";
 /// The version that this build writes.
 pub(super) const VERSION: u32 = 1;
-/// The oldest version that this build reads.
-const VERSION_MIN: u32 = 1;
 /// Where the first record begins.
 pub(super) const HEAD_BYTES: usize = 32;
 /// Checksum, length and kind of a record.
@@ -105,12 +103,12 @@ pub(super) fn read_head(head: &[u8; HEAD_BYTES]) -> Result<FileId, FormatError> 
     let found = u32_at(head, 8);
     if found > VERSION {
         return Err(FormatError::TooNew(format!(
-            "file format {found}, and this build reads {VERSION_MIN} to {VERSION}"
+            "file format {found}, and this build reads {VERSION}"
         )));
     }
-    if found < VERSION_MIN {
+    if found < VERSION {
         return Err(FormatError::TooOld(format!(
-            "file format {found}, and this build reads {VERSION_MIN} to {VERSION}"
+            "file format {found}, and this build reads {VERSION}"
         )));
     }
     Ok(FileId { group: GroupId(u64_at(head, 12)), id: u64_at(head, 20) })

@@ -4,12 +4,11 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use raft::command::queue::{Configure, Outcome, QueueOp, SetLevel};
+use raft::command::queue::{Configure, Outcome};
 use raft::machine::{Machine, MachineKind};
 
 use crate::machine_random::SEEDS;
 use crate::machine_random::queue_history::History;
-use crate::machine_random::rules::apply;
 
 mod compare;
 mod perform;
@@ -33,7 +32,7 @@ struct Item {
     count: u32,
     /// Its visibility was changed since it was last received.
     changed: bool,
-    /// FIFO, once the level is set: the last message that had been sent when this one came back,
+    /// FIFO: the last message that had been sent when this one came back,
     /// and how many had come back by then; its own number if it never did.
     turn: (u64, u64),
 }
@@ -59,7 +58,6 @@ struct Redelay {
 #[derive(Clone)]
 struct Model {
     now: u64,
-    level: u32,
     settings: Configure,
     /// When they last decided what is too old.
     judged: u64,
@@ -87,7 +85,6 @@ impl Model {
         let (seen, calls) = (BTreeMap::new(), BTreeMap::new());
         Model {
             now: 0,
-            level: 0,
             settings,
             judged: 0,
             gone: None,
@@ -103,18 +100,12 @@ impl Model {
         }
     }
 
-    /// Whether it behaves as AWS was recorded: once its level is set.
-    fn is_recorded(&self) -> bool {
-        self.level > 0
-    }
-
     /// A message that was received is visible again, and stands behind all others.
     fn came_back(&mut self, sequence: u64) {
         self.returned += 1;
         let turn = (self.next - 1, self.returned);
-        let is_recorded = self.is_recorded();
         let item = self.items.iter_mut().find(|item| item.sequence == sequence);
-        if let Some(item) = item.filter(|_| is_recorded) {
+        if let Some(item) = item {
             item.turn = turn;
         }
     }
@@ -142,12 +133,8 @@ fn a_queue_does_what_the_model_does() {
 fn a_queue_with_bursts_does_what_the_model_does() {
     let mut left = Left::default();
     for seed in 100..104 {
-        let mut machine = Machine::new(MachineKind::Queue);
-        let mut model = Model::new();
-        let to = 8 + u32::from(seed >= 102);
-        let op = QueueOp::SetLevel(SetLevel { to });
-        apply(&mut machine, 0, op.clone());
-        model.perform(&op);
+        let machine = Machine::new(MachineKind::Queue);
+        let model = Model::new();
         let history = History::new(seed).with_bursts();
         compare(seed, history, machine, model, 40, &mut left);
     }

@@ -55,10 +55,7 @@ impl Model {
             }
             QueueOp::Receive(receive) if receive.again => Told::Received(Vec::new()),
             QueueOp::Receive(receive) => Told::Received(self.receive(receive)),
-            QueueOp::SetLevel(set) => {
-                self.level = self.level.max(set.to);
-                Told::Outcomes(Vec::new())
-            }
+            QueueOp::SetLevel(_) => Told::Outcomes(Vec::new()),
             QueueOp::Expire(_) => Told::Outcomes(Vec::new()),
             QueueOp::Fence(_) => Told::Rejected(Outcome::Fenced),
             QueueOp::Delete(delete) => {
@@ -113,7 +110,7 @@ impl Model {
             scopes.reverse();
         }
         let [key, former] = scopes.map(|scope| (scope, entry.deduplication_id.clone()));
-        let former = self.seen.get(&former).filter(|_| self.level >= 9);
+        let former = self.seen.get(&former);
         if let Some((_, original)) = self.seen.get(&key).or(former).filter(|_| self.settings.fifo) {
             return *original;
         }
@@ -164,7 +161,7 @@ impl Model {
             return Outcome::NoSuchMessage;
         };
         let until = now + entry.visibility_ms;
-        let holds = holds || self.level > 0 && !fifo;
+        let holds = holds || !fifo;
         match () {
             () if receipt.delivery == 0 || receipt.delivery > item.count => Outcome::NoSuchMessage,
             () if !holds && item.from <= now => Outcome::NotInFlight,

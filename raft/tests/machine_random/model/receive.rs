@@ -138,12 +138,8 @@ impl Model {
                 None => groups.push(vec![item]),
             }
         }
-        // Until the level is set, the oldest message leads, and any in flight locks its group.
         groups.sort_by_key(|group| group[0].turn);
-        let locked =
-            |group: &[&Item]| !self.is_recorded() && group.iter().any(|i| i.received && i.is_out);
-        let open = groups.iter().filter(|group| !locked(group));
-        let open = open.filter(|group| !group[0].is_out);
+        let open = groups.iter().filter(|group| !group[0].is_out);
         let front = open.flat_map(|group| {
             let is_ready = |item: &&&Item| !item.is_out || but(item);
             group.iter().take_while(is_ready).filter(|item| !but(item))

@@ -79,7 +79,7 @@ impl History {
             let op = if self.version == 0 {
                 self.configure()
             } else if self.random.below(200) == 0 {
-                let to = *self.random.pick(&[8, 9, 17]).expect("some");
+                let to = *self.random.pick(&[1, 2, 3]).expect("some");
                 QueueOp::SetLevel(SetLevel { to })
             } else {
                 self.op()

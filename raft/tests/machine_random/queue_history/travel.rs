@@ -56,7 +56,7 @@ impl History {
         let mut moved = Vec::from_iter((0..5).map(|_| self.moved()));
         moved.sort_by_key(|moved| moved.sequence);
         let action = match self.random.below(8) {
-            0 => return QueueOp::SetLevel(SetLevel { to: 14 }),
+            0 => return QueueOp::SetLevel(SetLevel { to: 2 }),
             1 => {
                 let sequences = moved.iter().map(|moved| moved.sequence).collect();
                 return QueueOp::Describe(Describe { sequences });

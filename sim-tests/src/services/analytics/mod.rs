@@ -83,7 +83,7 @@ impl Owner<'_> {
         }).await
     }
 
-    /// Returns the time of creation. A node of an older level that never returns prevents it.
+    /// Returns the time of creation. `None` if faults prevent it until the load ends.
     async fn create(&self) -> Option<Value> {
         let input = json!({
             "RuntimeEnvironment": RUNTIME,

@@ -44,7 +44,7 @@ const SETS_MAX: u64 = 200;
 type Change = [String; 2];
 
 async fn run(context: Context) -> Result<()> {
-    // A node of an older level that never returns keeps the cluster from having alarms.
+    // Faults may prevent this until the load ends.
     let left = context.setting.load_end.saturating_sub(now());
     let Ok(policy) = timeout(left, create_policy(&context)).await else {
         return Ok(());

@@ -8,7 +8,6 @@ use anyhow::{Result, bail};
 use api::types::Blob;
 use futures::future::{join, try_join_all};
 use serde_json::{Value, json};
-use tokio::time::timeout;
 
 use super::ledger::Ledger;
 use super::runner::Runners;
@@ -52,13 +51,7 @@ async fn run(context: Context) -> Result<()> {
         return Ok(());
     }
     let (context, ledger) = (&context, &RefCell::default());
-    let functions = try_join_all(SOURCES.map(|source| create_function(context, source)));
-    // A node of an older level that never returns keeps the cluster from having functions.
-    let patience = context.setting.load_end.saturating_sub(now()) + Duration::from_secs(30);
-    let Ok(created) = timeout(patience, functions).await else {
-        return Ok(());
-    };
-    created?;
+    try_join_all(SOURCES.map(|source| create_function(context, source))).await?;
     let failures = create_queue(context, FAILURES, json!({"VisibilityTimeout": "5"})).await?;
     let runners = Runners {
         context,

@@ -21,8 +21,7 @@ pub(super) const S3: Service = Service {
     tell: |_, _, _| Lines::new(),
 };
 
-/// Creates a bucket. Returns false if the load ends first: a node of an older level that never
-/// returns keeps the cluster from having buckets.
+/// Creates a bucket. Returns false if the load ends first.
 pub(super) async fn create_bucket(context: &Context, name: &str) -> anyhow::Result<bool> {
     let created = done(context, &S3, "CreateBucket", json!({"Path": name}));
     let left = context.setting.load_end.saturating_sub(now());

@@ -58,7 +58,7 @@ const PATIENCE: Duration = Duration::from_secs(6);
 const TIMEOUT: Duration = Duration::from_secs(120);
 
 async fn run(context: Context) -> Result<()> {
-    // A node of an older level that never returns keeps the cluster from having streams.
+    // Faults may prevent this until the load ends.
     let left = context.setting.load_end.saturating_sub(now());
     let Ok(created) = timeout(left, create(&context)).await else {
         return Ok(());

@@ -14,11 +14,6 @@ pub fn invalid_producer() -> ApiError {
     invalid(message.to_owned())
 }
 
-/// The cluster's feature level is too low for producers.
-pub fn producers_need_upgrade(level: u32) -> ApiError {
-    invalid(format!("Idempotent producers need feature level 15, and the cluster has {level}."))
-}
-
 /// A shard has a later call of the producer.
 pub fn sequence_passed() -> ApiError {
     ApiError::new(&SEQUENCE_PASSED, "The producer has already used a higher sequence number.")

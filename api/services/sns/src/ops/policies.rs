@@ -152,8 +152,6 @@ pub mod put_data_protection_policy {
 
 /// `GetDataProtectionPolicy`.
 pub mod get_data_protection_policy {
-    use super::*;
-
     pub use crate::list_tags_for_resource::Input;
 
     /// No topic has a policy.

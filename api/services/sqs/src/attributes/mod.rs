@@ -98,16 +98,6 @@ pub fn changes(given: Map, fifo: bool) -> Result<Changes, ApiError> {
 }
 
 impl Changes {
-    /// Rejects a change to the scope `queue` with `InvalidAttributeValue`. A FIFO queue with
-    /// several partitions can have that scope only after all nodes were upgraded.
-    pub fn check_scope_stays(&self) -> Result<(), ApiError> {
-        if self.0.get(CONTENT_SCOPE).is_some_and(|scope| scope == "queue") {
-            let reason = "This queue keeps the value messageGroup until all nodes are upgraded.";
-            return Err(errors::invalid_attribute_value_because(CONTENT_SCOPE, reason));
-        }
-        Ok(())
-    }
-
     /// The changes to make to a queue with the attributes `current`, including implied ones.
     pub fn apply_to(self, current: &Map) -> Result<Map, ApiError> {
         let mut changes = self.0;

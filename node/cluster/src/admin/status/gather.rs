@@ -117,8 +117,8 @@ fn group_lines(answers: &BTreeMap<u64, NodeStatus>) -> Vec<pb::Group> {
             line.parked &= replica.parked;
             line.replica_states.push(replica_state(*node, replica));
             // If two nodes claim to lead, the later term wins. A leader without a lease does not
-            // count. Older versions report neither voters nor the lease.
-            let leads = replica.leads && (replica.leads_with_lease || replica.voters.is_empty());
+            // count.
+            let leads = replica.leads && replica.leads_with_lease;
             if leads && (replica.term >= line.term || line.leader.is_none()) {
                 line.leader = Some(*node);
                 line.level = replica.level;

@@ -7,10 +7,9 @@ use raft::feature_level::Level;
 use raft::types::NodeId;
 use serde::{Deserialize, Serialize};
 
-/// The file format version. Version 1 had no feature level.
-const FORMAT: u32 = 2;
-/// The version for an encrypted directory. Binaries without encryption reject it.
-pub(super) const FORMAT_ENCRYPTED: u32 = 3;
+/// The format of the whole data directory. Until the first release, raise it with each change that
+/// makes existing data unreadable. A node rejects every other format.
+pub(super) const FORMAT: u32 = 4;
 
 /// The contents of the file.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -19,7 +18,6 @@ pub(super) struct Contents {
     pub(super) node_id: u64,
     pub(super) incarnation: String,
     /// Whether the node ever had a log. Without it, it has never voted or acknowledged anything.
-    #[serde(default)]
     pub(super) has_log: bool,
     /// The cluster id. Empty until the node belongs to a cluster.
     pub(super) cluster: String,
@@ -28,16 +26,12 @@ pub(super) struct Contents {
     /// The cluster's bootstrap members. Empty on a node that joined later.
     pub(super) founders: Vec<Founder>,
     /// The configured node id, if the cluster assigned a different one.
-    #[serde(default)]
     pub(super) wished: Option<u64>,
     /// The cluster has removed this node. The next start empties the directory.
-    #[serde(default)]
     pub(super) spent: bool,
     /// The feature level required to read the directory.
-    #[serde(default)]
     pub(super) level: u32,
     /// The catalog epoch that this node takes part in. A replica of an earlier epoch is obsolete.
-    #[serde(default)]
     pub(super) catalog_epoch: u64,
     /// Peer addresses saved on entering that epoch, because the old catalog replica is discarded.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -51,7 +45,7 @@ impl Contents {
     /// The contents for a new node.
     pub(super) fn new(node: NodeId, incarnation: String, data_key: Option<WrappedKey>) -> Contents {
         Contents {
-            format: data_key.as_ref().map_or(FORMAT, |_| FORMAT_ENCRYPTED),
+            format: FORMAT,
             node_id: node.0,
             incarnation,
             has_log: false,
@@ -60,7 +54,7 @@ impl Contents {
             founders: Vec::new(),
             wished: None,
             spent: false,
-            level: Level::OLDEST.0,
+            level: Level::FIRST.0,
             catalog_epoch: 0,
             acquaintances: Vec::new(),
             data_key,

@@ -10,7 +10,7 @@ use raft::env::encryption::{Cipher, MasterKeys};
 use raft::types::NodeId;
 
 use super::contents::Contents;
-use super::{FILE, Identity, IdentityError, check_format, load, read};
+use super::{FILE, Identity, IdentityError, check_level, load, read};
 
 /// Held while a data key is created, so that two processes cannot end up with different ones.
 const CREATION_LOCK: &str = "node.lock";
@@ -52,7 +52,7 @@ impl Identity {
     /// If the directory is not encrypted, or needs another master key.
     pub fn unlock(env: &Env, directory: &Path, keys: &MasterKeys) -> Result<Cipher, IdentityError> {
         let contents = load(env, directory)?;
-        check_format(env, directory, &contents)?;
+        check_level(env, directory, &contents)?;
         let Some(wrapped) = &contents.data_key else {
             return Err(IdentityError::NotEncrypted(directory.to_owned()));
         };

@@ -7,15 +7,23 @@ use raft::env::encryption::KeyError;
 use raft::feature_level::LevelError;
 use raft::types::NodeId;
 
+use super::contents::FORMAT;
+
 /// The reason why the data directory cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum IdentityError {
     /// The directory cannot be read or written.
     #[error("data directory {0}: {1}")]
     Io(PathBuf, io::Error),
-    /// The file is malformed or has an unsupported format.
+    /// The file is malformed.
     #[error("{0} cannot be read: {1}")]
     Malformed(PathBuf, String),
+    /// Another build wrote the directory, in a format that this one cannot read.
+    #[error(
+        "{0} has format {1}, and this version of Millrace reads only format {FORMAT}: run the \
+         version that wrote it, or start with an empty data directory. Nothing was changed"
+    )]
+    Format(PathBuf, u32),
     /// The directory was written at a feature level that this binary does not support.
     #[error(transparent)]
     Level(#[from] LevelError),

@@ -11,7 +11,7 @@ use raft::env::encryption::WrappedKey;
 use raft::feature_level::{Level, LevelError};
 use raft::types::NodeId;
 
-use contents::{Contents, FORMAT_ENCRYPTED};
+use contents::{Contents, FORMAT};
 
 mod contents;
 mod data_key;
@@ -162,7 +162,7 @@ impl Identity {
             return Identity::create(env, directory, node, None).map_err(io);
         };
         let contents = parse(directory, &bytes)?;
-        check_format(env, directory, &contents)?;
+        check_level(env, directory, &contents)?;
         data_key::check_cipher(env, directory, &contents)?;
         if contents.spent {
             empty(env, directory).map_err(io)?;
@@ -269,26 +269,23 @@ fn missing(directory: &Path) -> IdentityError {
 }
 
 fn parse(directory: &Path, bytes: &[u8]) -> Result<Contents, IdentityError> {
+    /// The field that the files of every format have.
+    #[derive(serde::Deserialize)]
+    struct Format {
+        format: u32,
+    }
+
     let malformed = |e: serde_json::Error| malformed(directory, e.to_string());
+    let Format { format } = serde_json::from_slice(bytes).map_err(malformed)?;
+    if format != FORMAT {
+        return Err(IdentityError::Format(directory.join(FILE), format));
+    }
     serde_json::from_slice(bytes).map_err(malformed)
 }
 
-/// Checks that this binary supports the directory's format and feature level.
-fn check_format(env: &Env, directory: &Path, contents: &Contents) -> Result<(), IdentityError> {
-    if contents.format > FORMAT_ENCRYPTED {
-        let reason = format!(
-            "format {}, this version reads formats up to {FORMAT_ENCRYPTED}",
-            contents.format
-        );
-        return Err(malformed(directory, reason));
-    }
-    let level = Level(contents.level);
+fn check_level(env: &Env, directory: &Path, contents: &Contents) -> Result<(), IdentityError> {
     let what = || format!("data directory {}", directory.display());
-    // Unlike an entry or a state, a directory always has a level.
-    if level < Level::OLDEST {
-        return Err(LevelError::TooOld { what: what(), level }.into());
-    }
-    Ok(LevelError::check(level, env.level, what)?)
+    Ok(LevelError::check(Level(contents.level), env.level, what)?)
 }
 
 fn malformed(directory: &Path, reason: String) -> IdentityError {

@@ -135,33 +135,21 @@ fn a_directory_of_a_higher_level_is_rejected_and_left_as_it_is() {
     let file = directory.path().join("node.json");
     let text = || std::fs::read_to_string(&file).unwrap();
     let mut identity = open(directory.path());
-    assert_eq!(identity.level(), Level::OLDEST);
-    identity.raise_level(Level::NINE).unwrap();
-    identity.raise_level(Level::EIGHT).unwrap();
-    assert_eq!(open(directory.path()).level(), Level::NINE);
+    assert_eq!(identity.level(), Level::FIRST);
+    identity.raise_level(Level::NEXT).unwrap();
+    identity.raise_level(Level::FIRST).unwrap();
+    let next = Env { level: Level::NEXT, ..Env::real().unwrap() };
+    assert_eq!(Identity::open(&next, directory.path(), ME).unwrap().level(), Level::NEXT);
 
     let written = text();
-    let old = Env { level: Level::EIGHT, ..Env::real().unwrap() };
+    let old = Env::real().unwrap();
     let rejected = Identity::open(&old, directory.path(), ME).map(drop).unwrap_err();
     let expected = format!(
-        "data directory {} has level 9, and this node knows levels up to 8",
+        "data directory {} has level 2, and this node knows levels up to 1",
         directory.path().display()
     );
     assert!(rejected.to_string().starts_with(&expected), "{rejected}");
     assert_eq!(text(), written);
-}
-
-#[test]
-fn a_directory_below_the_oldest_level_is_rejected() {
-    let directory = tempfile::tempdir().unwrap();
-    let rest = r#""node_id": 4, "incarnation": "a", "cluster": "c", "founders": []"#;
-    for (level, start) in [(0, r#""format": 1"#), (7, r#""format": 2, "level": 7"#)] {
-        std::fs::write(directory.path().join(FILE), format!("{{{start}, {rest}}}")).unwrap();
-        let opened = Identity::open(&Env::real().unwrap(), directory.path(), ME);
-        let error = opened.map(drop).unwrap_err().to_string();
-        let expected = format!("has level {level}, and this version of Millrace reads level 8");
-        assert!(error.contains(&expected), "{error}");
-    }
 }
 
 fn open_encrypted(directory: &Path, keys: &[u8]) -> Result<Identity, IdentityError> {
@@ -190,15 +178,13 @@ fn a_failed_rotation_is_an_error_and_keeps_the_old_key() {
 }
 
 #[test]
-fn a_removed_node_stays_encrypted_in_a_format_that_older_binaries_reject() {
+fn a_removed_node_stays_encrypted() {
     let directory = tempfile::tempdir().unwrap();
     let mut before = open_encrypted(directory.path(), &[1]).unwrap();
     before.spend().unwrap();
     let after = open_encrypted(directory.path(), &[1]).unwrap();
     assert_ne!(after.incarnation(), before.incarnation());
     assert_eq!(after.contents.data_key, before.contents.data_key);
-    assert_eq!((before.contents.format, after.contents.format), (3, 3));
-    assert_eq!(open(tempfile::tempdir().unwrap().path()).contents.format, 2);
 }
 
 #[test]

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use api_wire::arn::Arn;
 use bytes::Bytes;
-use parking_lot::{Mutex, RwLock};
+use parking_lot::RwLock;
 use prost::Message as _;
 use raft::command::catalog::{CatalogCommand, CatalogOp, NodeRecord, ResourceKey};
 use raft::command::cluster::EnterEpoch;
@@ -16,8 +16,7 @@ use raft::machine::catalog::Catalog;
 use raft::peers::pb::frame::Body;
 use raft::peers::{Peers, pb};
 use raft::types::{GroupId, Millis};
-use tokio::time::{Instant, MissedTickBehavior};
-use tokio_util::sync::CancellationToken;
+use tokio::time::Instant;
 
 use views::Views;
 
@@ -27,19 +26,9 @@ mod views;
 
 pub use view::{Partition, Resource, View, rank, replicas};
 
-/// A node whose catalog has been unconfirmed for this long serves no queue by name, unless the
-/// catalog [holds names](Catalog::holds_names). A deleted queue's name can be reused after 60
-/// seconds, and a stale node would accept messages that are never delivered. If names are held, the
-/// old queue's groups can no longer commit by then
-/// (`raft/machine/src/catalog/cluster/closings.rs`). Each commit then proves that the queue exists,
-/// so messages keep flowing while the catalog is unavailable.
-const RECENT: Duration = Duration::from_secs(40);
-
 /// The timeout for one request to the leader.
 const ASK_TIMEOUT: Duration = Duration::from_secs(1);
 const RETRY_PAUSE: Duration = Duration::from_millis(20);
-/// The interval between confirmations.
-const CONFIRM_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Converts a resource's attributes into settings for its state machines. The services provide
 /// this.
@@ -53,8 +42,6 @@ pub struct CatalogView {
     group: Arc<Group>,
     peers: Arc<Peers>,
     views: RwLock<Views>,
-    /// The local replica had everything that was acknowledged before then.
-    confirmed: Mutex<Instant>,
     /// Weak, because the services hold this view.
     settings: OnceLock<Weak<dyn Settings>>,
 }
@@ -62,13 +49,7 @@ pub struct CatalogView {
 impl CatalogView {
     /// Creates a view of this node's catalog replica.
     pub fn new(group: Arc<Group>, peers: Arc<Peers>) -> Arc<CatalogView> {
-        Arc::new(CatalogView {
-            group,
-            peers,
-            views: RwLock::default(),
-            confirmed: Mutex::new(Instant::now()),
-            settings: OnceLock::new(),
-        })
+        Arc::new(CatalogView { group, peers, views: RwLock::default(), settings: OnceLock::new() })
     }
 
     /// Sets the source of settings. Only the first call counts.
@@ -122,8 +103,8 @@ impl CatalogView {
     }
 
     /// Looks up a resource for an operation on its partitions. The local replica catches up first
-    /// if it lacks the resource. It also does so if it has long been unconfirmed and the catalog
-    /// does not hold names.
+    /// if it lacks the resource. A stale record is safe: a name is reused only after its old groups
+    /// have closed (`raft/machine/src/catalog/cluster/closings.rs`).
     ///
     /// # Errors
     /// [`ProposeError::NotLeader`] if the catalog has no leader within `timeout`.
@@ -132,10 +113,6 @@ impl CatalogView {
         key: &ResourceKey,
         timeout: Duration,
     ) -> Result<Option<Arc<View<R>>>, ProposeError> {
-        let is_recent = self.confirmed.lock().elapsed() <= RECENT;
-        if !is_recent && !self.read(Catalog::holds_names) {
-            self.catch_up(timeout).await?;
-        }
         if let Some(view) = self.resource_here(key) {
             return Ok(Some(view));
         }
@@ -164,16 +141,6 @@ impl CatalogView {
         self.read(|c| c.nodes().cloned().collect())
     }
 
-    /// Keeps the local replica confirmed until `stop`.
-    pub async fn keep_recent(self: Arc<Self>, stop: CancellationToken) {
-        let mut interval = tokio::time::interval(CONFIRM_INTERVAL);
-        interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        while stop.run_until_cancelled(interval.tick()).await.is_some() {
-            // A failure surfaces when a request looks up a queue.
-            let _ = self.catch_up(CONFIRM_INTERVAL).await;
-        }
-    }
-
     /// Returns when the local replica has everything that was acknowledged before the call.
     ///
     /// # Errors
@@ -187,13 +154,9 @@ impl CatalogView {
                 tokio::time::sleep(RETRY_PAUSE).await;
             }
         };
-        let asked = Instant::now();
         // Boxed: few sends get here, but every send's future would otherwise carry these 4 KiB.
         let done = tokio::time::timeout(timeout, Box::pin(caught_up)).await;
-        done.unwrap_or(Err(ProposeError::NotLeader(None)))?;
-        let mut confirmed = self.confirmed.lock();
-        *confirmed = asked.max(*confirmed);
-        Ok(())
+        done.unwrap_or(Err(ProposeError::NotLeader(None)))
     }
 
     async fn read_index(&self) -> Option<u64> {

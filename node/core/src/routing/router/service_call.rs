@@ -77,7 +77,7 @@ impl Router {
     }
 
     /// Calls a service on one node, which may be this one. `None` if the node does not answer in
-    /// time. A node of level 13 answers only while it leads the catalog.
+    /// time.
     pub async fn call_service_at(
         &self,
         node: NodeId,

@@ -85,7 +85,7 @@ impl Facts {
                 let replica = report.replicas.get(&partition.group.0);
                 replica.is_none_or(|replica| replica.role != Role::Quarantined)
             }
-            // It may only be slow, or of an older release.
+            // It may only be slow.
             None => backend.catalog.peers().is_connected(*node) && !backend.groups.is_silent(*node),
         };
         let (up, down): (Vec<_>, Vec<_>) = partition.replicas.iter().copied().partition(is_up);

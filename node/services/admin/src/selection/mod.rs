@@ -8,8 +8,6 @@ use api_wire::error::ApiError;
 use futures::future::join_all;
 use node_sqs::view::QueueView;
 use raft::command::queue::Action;
-use raft::feature_level::Level;
-use raft::machine::catalog::Catalog;
 
 use crate::handle::Handle;
 use crate::{Context, resources};
@@ -36,7 +34,7 @@ pub(crate) async fn release_messages(context: &Context<'_>, input: Selection) ->
 async fn act(context: &Context<'_>, input: &Selection, action: Action) -> Result<Receipts> {
     // A stale view could lack a handle's partition.
     context.catch_up().await?;
-    check(context, input, action)?;
+    check(input, action)?;
     let queue = resources::queue(context, &input.arn).await?;
     let mut shares = split(context, input, &queue)?;
     if action == Action::Redrive {
@@ -60,14 +58,7 @@ async fn act(context: &Context<'_>, input: &Selection, action: Action) -> Result
     Ok(Receipts { receipts })
 }
 
-fn check(context: &Context<'_>, input: &Selection, action: Action) -> Result<()> {
-    let Level(level) = context.backend.catalog.read(Catalog::level);
-    if level < Level::FOURTEEN.0 {
-        return Err(invalid(format!(
-            "This call needs feature level 14, and the cluster has {level}. Finish the upgrade; \
-             `millrace cluster status` shows the level of each node."
-        )));
-    }
+fn check(input: &Selection, action: Action) -> Result<()> {
     let bodies = || input.messages.iter().filter_map(|selected| selected.body.as_ref());
     if action != Action::Redrive && (input.destination_arn.is_some() || bodies().next().is_some()) {
         return Err(invalid("Only RedriveMessages takes Body and DestinationArn."));

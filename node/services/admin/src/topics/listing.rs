@@ -46,10 +46,9 @@ pub(crate) async fn inspect_topic(
 ) -> Result<Topic, ApiError> {
     let topic = resources::topic(context, &input.arn).await?;
     let listing = page(context.backend, topic.clone(), input.next_token).await?;
-    let attributes = topic.record.attributes.clone();
     Ok(Topic {
         has_archive: topic.settings.archive_ms.is_some(),
-        attributes,
+        attributes: topic.record.attributes.clone(),
         subscriptions: listing.subscriptions,
         next_token: listing.next_token,
     })

@@ -18,7 +18,7 @@ use api_wire::error::service_unavailable;
 use api_wire::types::AccountId;
 use node_core::access::{Keys, Target};
 use node_core::service::Backend;
-use raft::command::catalog::{ResourceKey, ResourceType};
+use raft::command::catalog::ResourceKey;
 use raft::peers::pb::{ServiceCall, ServiceMessage};
 use ring::digest::{SHA256, digest};
 use serde::de::DeserializeOwned;
@@ -67,10 +67,6 @@ pub(crate) async fn runner_heartbeat(
         (1..=1_024).contains(&beat.storage.len()),
         "A storage's id must have 1 to 1,024 bytes.",
     )?;
-    // A leader of an earlier level does not know the service.
-    if !context.backend.catalog.read(|c| c.may_have(ResourceType::Application)) {
-        return Err(service_unavailable());
-    }
     let answer: std::result::Result<_, String> =
         ask(context.backend, Question::Heartbeat(beat), ASK_TIMEOUT).await?;
     answer.map_err(invalid)

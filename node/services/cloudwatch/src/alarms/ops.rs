@@ -1,12 +1,11 @@
 //! The operations that change alarms, and those for tags.
 
-use api_cloudwatch::alarm::{Action, Alarm, HistoryEntry, Status, checked_tags};
+use api_cloudwatch::alarm::{Alarm, HistoryEntry, Status, checked_tags};
 use api_cloudwatch::errors::{invalid, validation};
 use api_cloudwatch::*;
 use api_wire::error::ApiError;
 use node_core::access::{Keys, Target, request_tags, tag_keys};
 use node_core::service::Request;
-use raft::command::catalog::ResourceType;
 use serde_json::Value;
 
 use super::{Result, arn, children, delete_managed, put};
@@ -81,12 +80,6 @@ pub(crate) async fn put_composite_alarm(
 }
 
 async fn put_alarm(context: &Context<'_>, alarm: &Alarm) -> Result<Done> {
-    // An older node would skip the action.
-    if alarm.all_actions().any(|arn| matches!(Action::parse(arn), Some(Action::Function(_))))
-        && !context.backend.catalog.read(|c| c.may_have(ResourceType::Function))
-    {
-        return Err(validation("Functions as actions need feature level 13."));
-    }
     let with_action = |keys: Keys, action: &String| keys.with("cloudwatch:AlarmActions", action);
     let keys = &alarm.all_actions().fold(request_tags(&alarm.tags), with_action);
     update(context, |transaction| async move {

@@ -16,9 +16,7 @@ use raft::command::catalog::{
     CatalogOp, CreateResource, ResourceKey, ResourceRecord, ResourceType,
 };
 use raft::command::series::{SeriesCommand, SeriesOp, SeriesReply};
-use raft::feature_level::Level;
 use ring::hmac;
-use tokio::time::Instant;
 
 use super::key::SeriesKey;
 
@@ -59,18 +57,9 @@ impl<'a> Partitions<'a> {
         Ok(found.map(|view| Partitions { backend, view }))
     }
 
-    /// `None` while the cluster's feature level is too low for metrics.
-    pub(super) async fn find_or_create(backend: &'a Backend) -> Result<Option<Self>, ApiError> {
+    pub(super) async fn find_or_create(backend: &'a Backend) -> Result<Self, ApiError> {
         if let Some(partitions) = Partitions::find(backend).await? {
-            return Ok(Some(partitions));
-        }
-        // A new cluster agrees on its feature level shortly after it is ready.
-        let (catalog, until) = (&backend.catalog, Instant::now() + backend.limits.timeout);
-        if !catalog.comes_true(until, |c| c.level() > Level::ZERO).await {
-            return Err(error::service_unavailable());
-        }
-        if !catalog.read(|c| c.may_have(ResourceType::Metrics)) {
-            return Ok(None);
+            return Ok(partitions);
         }
         let create = CatalogOp::CreateResource(CreateResource {
             key: Some(resource()),
@@ -80,7 +69,7 @@ impl<'a> Partitions<'a> {
             ..CreateResource::default()
         });
         backend.internal().catalog(create).await.map_err(api_error)?;
-        Partitions::find(backend).await?.ok_or_else(error::service_unavailable).map(Some)
+        Partitions::find(backend).await?.ok_or_else(error::service_unavailable)
     }
 
     /// A series' id and stored name.

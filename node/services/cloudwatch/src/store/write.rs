@@ -54,8 +54,7 @@ pub(crate) struct Gauge {
     pub(crate) is_rising: bool,
 }
 
-/// Adds samples. A retry with the same invocation and samples counts once. They are discarded while
-/// the cluster's feature level is below 12.
+/// Adds samples. A retry with the same invocation and samples counts once.
 ///
 /// # Errors
 /// `LimitExceeded`, or the error of a partition. Some of the samples may have been stored.
@@ -65,9 +64,7 @@ pub(crate) async fn add(
     invocation: Bytes,
     samples: &[Sample],
 ) -> Result<(), ApiError> {
-    let Some(partitions) = Partitions::find_or_create(backend).await? else {
-        return Ok(());
-    };
+    let partitions = Partitions::find_or_create(backend).await?;
     let mut updates = Vec::new();
     for sample in samples {
         let (id, name) = partitions.identify(&sample.key).await;
@@ -102,7 +99,6 @@ pub(crate) async fn set_gauges(
     gauges: &[Gauge],
 ) -> Result<usize, ApiError> {
     let partitions = Partitions::find_or_create(backend).await?;
-    let partitions = partitions.ok_or_else(error::service_unavailable)?;
     let mut updates = Vec::new();
     for gauge in gauges {
         let (id, name) = partitions.identify(&gauge.key).await;

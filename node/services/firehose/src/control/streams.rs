@@ -170,11 +170,7 @@ pub(crate) async fn delete_delivery_stream(
     let (caller, name) = (&context.call.caller, &input.delivery_stream_name);
     let key = stored::key(caller, name);
     context.catch_up().await?;
-    // Nodes of an earlier level could not read the command.
-    if context.backend.catalog.read(|c| c.may_have(key.resource_type()))
-        && let CatalogAnswer::Done(_) =
-            context.catalog_answer(CatalogOp::DeleteResource(key)).await?
-    {
+    if let CatalogAnswer::Done(_) = context.catalog_answer(CatalogOp::DeleteResource(key)).await? {
         return Ok(Done {});
     }
     Err(errors::not_found(caller, name))

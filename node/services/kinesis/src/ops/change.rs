@@ -47,11 +47,10 @@ pub(super) async fn change_stream(
         if change.content.is_none() && changes.is_empty() {
             return Ok(view);
         }
-        let level = context.backend.catalog.read(|catalog| catalog.level());
         let set = SetStream {
             changes,
             replicas: context.backend.partitions.replicas,
-            ..SetStream::new(&view.record, change.content, level)
+            ..SetStream::new(&view.record, change.content)
         };
         match context.catalog_answer(CatalogOp::SetStream(set)).await? {
             CatalogAnswer::Resource(record) => {
@@ -62,7 +61,7 @@ pub(super) async fn change_stream(
                 RejectionReason::ResourceChanged => {}
                 RejectionReason::NoSuchResource => return Err(errors::stream_not_found(stream)),
                 RejectionReason::BadPlacement => {
-                    let limit = StreamRecord::shards_max(level);
+                    let limit = StreamRecord::SHARDS_MAX;
                     return Err(errors::too_many_closed_shards(stream, limit));
                 }
                 _ => return Err(unexpected_reply(&rejection)),

@@ -2,7 +2,7 @@
 //! contract, and `raft/machine/src/shard/producers.rs` the shard's side.
 
 use api_kinesis::{Entry, HashKey, errors};
-use api_wire::error::{self, ApiError};
+use api_wire::error::ApiError;
 use bytes::Bytes;
 use futures::future::join_all;
 use node_core::routing::catalog::Partition;
@@ -11,7 +11,6 @@ use node_streams::{StreamView, StreamViewExt, range_of};
 use raft::command::catalog::ShardRecord;
 use raft::command::producer::{PRODUCERS_MAX, Produce, Produced};
 use raft::command::shard::{RecordEntry, ShardAnswer, ShardOp, ShardRejection};
-use raft::feature_level::Level;
 use raft::planted::{Bug, planted};
 use raft::types::Millis;
 use ring::digest::{self, SHA256};
@@ -42,11 +41,6 @@ impl ProducerCall {
         let id = id.filter(|id| ID_BYTES.contains(&id.len()));
         let sequence = sequence.and_then(|sequence| sequence.to_str().ok()?.parse().ok());
         let (id, sequence) = id.zip(sequence).ok_or_else(errors::invalid_producer)?;
-        match context.backend.catalog.read(|catalog| catalog.level()) {
-            Level::ZERO => return Err(error::service_unavailable()),
-            level if level < Level::FIFTEEN => return Err(errors::producers_need_upgrade(level.0)),
-            _ => {}
-        }
         // Sessions and roles may change between retries, so an id belongs to the account.
         let account = context.requester.account().unwrap_or_default();
         let name = digest::digest(&SHA256, &[account.as_bytes(), b"\n", id.as_bytes()].concat());

@@ -11,7 +11,6 @@ use node_core::workers::frame::{Need, Turn, Worker};
 use node_streams::{Stream, StreamView, StreamViewExt};
 use raft::command::catalog::{CatalogAnswer, CatalogOp, EndShard, SetStream, ShardPhase};
 use raft::command::shard::{CloseShard, ShardAnswer, ShardOp, Span};
-use raft::feature_level::Level;
 use raft::group::Group;
 use raft::groups::Groups;
 use raft::machine::{Machine, MachineKind, Wake};
@@ -21,7 +20,7 @@ use crate::streams;
 
 /// Delay before retrying after a failure.
 const PAUSE: Duration = Duration::from_millis(500);
-/// Attempts without a pause. Below level 17, closing shards compete for their stream's record.
+/// Attempts without a pause. Expired shards compete for their stream's record.
 const TRIES: u32 = 64;
 
 /// The worker that closes and removes shards.
@@ -116,22 +115,17 @@ impl Resharding {
 
     /// Records the shard's new state in the catalog. Returns `None` if that must be retried.
     async fn tell(&self, id: GroupId, view: &StreamView, span: Option<Span>) -> Option<()> {
-        let catalog = &self.internal.catalog;
-        let (now, level) = (catalog.time(), catalog.read(|c| c.level()));
-        let end = span.map(|span| EndShard {
-            key: view.record.key.clone(),
-            group: id.0,
-            records: span.end,
-            last_arrived_ms: span.last_arrived_ms,
-        });
-        let op = match end {
-            Some(end) if level >= Level::SEVENTEEN => CatalogOp::EndShard(end),
-            end => {
-                let mut stream = streams::without_expired(view.content(), view.retention(), now);
-                if let Some(end) = end {
-                    stream.end_shard(&end, now);
-                }
-                CatalogOp::SetStream(SetStream::new(&view.record, Some(stream), level))
+        let op = match span {
+            Some(span) => CatalogOp::EndShard(EndShard {
+                key: view.record.key.clone(),
+                group: id.0,
+                records: span.end,
+                last_arrived_ms: span.last_arrived_ms,
+            }),
+            None => {
+                let now = self.internal.catalog.time();
+                let stream = streams::without_expired(view.content(), view.retention(), now);
+                CatalogOp::SetStream(SetStream::new(&view.record, Some(stream)))
             }
         };
         match self.internal.catalog(op).await {

@@ -137,15 +137,12 @@ impl ShardScaling {
     async fn set(&self, view: &StreamView, stream: StreamRecord) -> Option<()> {
         let catalog = &self.internal.catalog;
         let stream = without_expired(&stream, view.retention(), catalog.time());
-        let level = catalog.read(|c| c.level());
-        if stream.shards.len() > StreamRecord::shards_max(level) {
+        if stream.shards.len() > StreamRecord::SHARDS_MAX {
             self.warn(view, "it has too many closed shards within its retention");
             return None;
         }
-        let set = SetStream {
-            replicas: self.replicas,
-            ..SetStream::new(&view.record, Some(stream), level)
-        };
+        let set =
+            SetStream { replicas: self.replicas, ..SetStream::new(&view.record, Some(stream)) };
         let answer = self.internal.catalog(CatalogOp::SetStream(set)).await;
         matches!(answer, Ok(CatalogAnswer::Resource(_))).then_some(())
     }

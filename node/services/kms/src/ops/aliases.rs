@@ -49,9 +49,6 @@ pub(super) async fn update_alias(context: &Context<'_>, input: UpdateAliasInput)
 pub(super) async fn delete_alias(context: &Context<'_>, input: DeleteAliasInput) -> Result<Done> {
     checks::alias_name(&input.alias_name)?;
     context.catch_up().await?;
-    if !context.backend.catalog.read(|c| c.may_have(ResourceType::KeyAlias)) {
-        return Err(errors::not_found("Alias", &input.alias_name));
-    }
     let place = own(context, ResourceType::KeyAlias, &input.alias_name);
     execute(context, "Alias", CatalogOp::DeleteResource(place)).await
 }

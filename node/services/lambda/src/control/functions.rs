@@ -165,10 +165,7 @@ pub(crate) async fn delete_function(
         let ids =
             backend.catalog.read(|c| c.resource(&name.key)?.attributes.get(CODE_IDS).cloned());
         let delete = CatalogOp::DeleteResource(name.key.clone());
-        // Nodes of an earlier level could not read the command.
-        if !backend.catalog.read(|c| c.may_have(Function::TYPE))
-            || !matches!(context.catalog_answer(delete).await?, CatalogAnswer::Done(_))
-        {
+        if !matches!(context.catalog_answer(delete).await?, CatalogAnswer::Done(_)) {
             return Err(name.not_found());
         }
         // This frees the quota at once. The sweeper takes the rest.

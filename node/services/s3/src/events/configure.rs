@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use api_s3::errors::{invalid_argument, no_such_bucket};
+use api_s3::errors::no_such_bucket;
 use api_s3::notification::{self, Kind, Record, Rule, invalid_destinations};
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, internal_failure, service_unavailable};
@@ -14,9 +14,7 @@ use node_core::access::Requester;
 use node_core::service::create::create_once_free;
 use node_core::service::destinations::{Transfer, TransferError};
 use node_core::service::{Request, fresh_invocation, random_id};
-use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, CreateResource, ResourceType, SetAttributes,
-};
+use raft::command::catalog::{CatalogAnswer, CatalogOp, CreateResource, SetAttributes};
 use raft::command::events::{Commit, EventsOp};
 use raft::types::GroupId;
 
@@ -43,11 +41,6 @@ pub(crate) async fn put_bucket_notification_configuration(
     let rules = notification::parse(body, || random_id(&backend.env).to_string())?;
     if rules.is_empty() {
         return store(request, bucket, String::new()).await;
-    }
-    if rules.iter().any(|rule| rule.kind() == Kind::Function)
-        && !backend.catalog.read(|c| c.may_have(ResourceType::Function))
-    {
-        return Err(invalid_argument("Events for functions need feature level 13."));
     }
     let skips = request.head.headers.get(SKIP_VALIDATION);
     let skips = skips.is_some_and(|value| value.as_bytes().eq_ignore_ascii_case(b"true"));

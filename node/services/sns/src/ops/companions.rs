@@ -6,9 +6,7 @@ use api_wire::error;
 use node_core::routing::catalog::{Resource, View};
 use node_core::service::create::create_once_free;
 use node_core::service::fresh_invocation;
-use raft::command::catalog::{CreateResource, ResourceKey, ResourceType};
-use raft::machine::catalog::Catalog;
-use tokio::time::Instant;
+use raft::command::catalog::{CreateResource, ResourceKey};
 
 use super::{Context, Result};
 
@@ -38,23 +36,4 @@ pub(super) async fn find_or_make<R: Resource>(
     .await?;
     let made = context.resource::<R>(key).await?;
     made.ok_or_else(error::service_unavailable)
-}
-
-/// Waits until all nodes can deliver to endpoints other than queues and HTTP servers. An older
-/// version would mistake an email address for a URL.
-///
-/// # Errors
-/// `ServiceUnavailable` if a node still runs such a version.
-pub(super) async fn until_all_deliver(context: &Context<'_>) -> Result<()> {
-    until_all_know(context, ResourceType::TextMessages).await
-}
-
-/// Waits until all nodes know a type of resource. It fails like [`until_all_deliver`].
-pub(super) async fn until_all_know(context: &Context<'_>, kind: ResourceType) -> Result<()> {
-    let until = Instant::now() + context.backend.limits.timeout;
-    let may_have = |catalog: &Catalog| catalog.may_have(kind);
-    match context.backend.catalog.comes_true(until, may_have).await {
-        true => Ok(()),
-        false => Err(error::service_unavailable()),
-    }
 }

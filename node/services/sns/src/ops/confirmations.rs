@@ -35,8 +35,7 @@ pub(super) fn new_token(topic: &TopicView) -> Result<String> {
     Ok(format!("{:0GROUP_DIGITS$x}{secret}", topic.log().group.0))
 }
 
-/// The topic that issued a token, if this node knows it. Tokens from earlier versions name no
-/// topic.
+/// The topic that issued a token, if this node knows it.
 pub(super) fn topic_of_token(context: &Context<'_>, token: &str) -> Option<TopicRef> {
     let group = GroupId(u64::from_str_radix(token.get(..GROUP_DIGITS)?, 16).ok()?);
     let key = context.backend.catalog.read(|catalog| catalog.group(group)?.resource.clone())?;

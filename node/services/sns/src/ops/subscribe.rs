@@ -8,13 +8,12 @@ use api_sns::subscription_attributes::{CREATED_FUNCTION, SubscriptionSettings};
 use api_sns::{confirm_subscription, errors, subscribe, unsubscribe};
 use node_core::service::change_attributes::Attributes;
 use node_core::service::functions::Location;
-use raft::command::catalog::ResourceType;
 use raft::command::topic::{
     Confirm, DeliveryKind, Subscribe, Subscription, TopicAnswer, TopicOp, TopicRejection,
     Unsubscribe,
 };
 
-use super::companions::{find_or_make, until_all_deliver, until_all_know};
+use super::companions::find_or_make;
 use super::confirmations::{self, topic_of_token};
 use super::platform::find_device;
 use super::subscription_attributes::replay;
@@ -40,11 +39,10 @@ pub(super) async fn subscribe(
     check_endpoint(context, &input.endpoint).await?;
     let attributes = stored_attributes(context, &input).await?;
     let signing = &context.service.signing;
-    if protocol == Protocol::Firehose {
-        until_all_know(context, ResourceType::DeliveryStream).await?;
-    } else if protocol != Protocol::Sqs {
+    if !matches!(protocol, Protocol::Sqs | Protocol::Firehose) {
         find_or_make::<Deliveries<Topic>>(context, &deliveries_key(&input.topic)).await?;
-    } else if signing.for_queues(&topic.settings).is_some()
+    } else if protocol == Protocol::Sqs
+        && signing.for_queues(&topic.settings).is_some()
         && !SubscriptionSettings::of(&input.attributes).raw
     {
         // Prepare the key now, so that the first message need not wait for it or for the catalog.
@@ -100,9 +98,6 @@ pub(super) async fn subscribe(
 /// Checks that messages can reach an endpoint. A queue need not exist yet.
 async fn check_endpoint(context: &Context<'_>, endpoint: &Endpoint) -> Result<()> {
     check_gateway(context, endpoint.protocol)?;
-    if !matches!(endpoint.protocol, Protocol::Sqs | Protocol::Http | Protocol::Https) {
-        until_all_deliver(context).await?;
-    }
     match endpoint.protocol {
         Protocol::Application => {
             let device = EndpointRef::read(&endpoint.address);

@@ -10,8 +10,6 @@ use futures::future::join_all;
 use node_core::routing::catalog::Partition;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, RejectionReason, SetAttributes};
 use raft::command::queue::QueueOp;
-use raft::feature_level::Level;
-use raft::machine::catalog::Catalog;
 use raft::peers::pb::CountsReply;
 
 use super::{Context, Result, ask_partition, current_queue, rejections, unexpected_reply};
@@ -58,10 +56,6 @@ pub(super) async fn set_queue_attributes(
 ) -> Result<Done> {
     for _ in 0..ATTEMPTS_MAX {
         let queue = current_queue(context, &input.queue).await?;
-        if queue.partitions.len() > 1 && context.backend.catalog.read(Catalog::level) < Level::NINE
-        {
-            input.changes.check_scope_stays()?;
-        }
         let command = SetAttributes {
             key: queue.record.key.clone(),
             changes: input.changes.clone().apply_to(&queue.record.attributes)?,

@@ -151,7 +151,7 @@ fn incoming(
         source.clone_into(&mut attributes.dead_letter_source);
         attributes.received_before =
             attributes.received_before.saturating_add(message.receive_count);
-        attributes.origin = crate::origin::new(catalog, "", message.receive_count, "");
+        attributes.origin = Some(crate::origin::new(catalog, "", message.receive_count, ""));
     } else {
         // A moved message starts over as a new one.
         attributes.dead_letter_source.clear();

@@ -17,7 +17,6 @@ pub(crate) fn pass(scripts: impl IntoIterator<Item = Command>) {
 pub(crate) fn pass_with(flags: &[&str], scripts: impl IntoIterator<Item = Command>) {
     Load::Busy.reserve();
     let cluster = Cluster::start_with(3, flags);
-    cluster.await_level(0);
     pass_on(&cluster, scripts);
 }
 

@@ -14,7 +14,6 @@ use crate::base::outbox::Outbox;
 use crate::base::ring::NUMBERS_END;
 use crate::base::row::{Delta, LoadError, Row, numbered_key};
 use crate::command::tier::{Extent, Object, Tier};
-use crate::feature_level::Level;
 use crate::tables::OBJECTS;
 
 const PAGE_OBJECTS: usize = 64;
@@ -210,10 +209,8 @@ impl Objects {
     }
 
     /// Lost replicas may have used more sequences. They would take new objects for garbage.
-    pub(crate) fn skip(&mut self, skip: Skip, level: Level) {
-        if level >= Level::SEVENTEEN {
-            self.head.sequence += skip.numbers();
-        }
+    pub(crate) fn skip(&mut self, skip: Skip) {
+        self.head.sequence += skip.numbers();
     }
 
     pub(crate) fn rows(&self, rows: &mut Vec<Row>) {

@@ -10,7 +10,6 @@ use raft_types::Millis;
 use super::{BLOCKS_MAX, Entry, Index, ObjectId, Objects, Policy, Tiered};
 use crate::base::payload::{Payload, Stored};
 use crate::command::tier::{Extent, Object, Tier};
-use crate::feature_level::Level;
 use crate::{FromFiles, Machine, ParkedMessages};
 
 /// Offsets in an object have 32 bits.
@@ -90,8 +89,7 @@ impl Machine {
     }
 
     pub(crate) fn candidates(&self) -> Option<impl Iterator<Item = (Extent, Payload)>> {
-        let tiered = self.0.tiered().filter(|_| self.level() >= Level::SEVENTEEN);
-        tiered.map(Tiered::candidates)
+        self.0.tiered().map(Tiered::candidates)
     }
 }
 

@@ -152,9 +152,4 @@ impl Cluster {
             self.changes.touch(RowName::Closing(group));
         }
     }
-
-    /// See [`Catalog::holds_names`](crate::catalog::Catalog::holds_names).
-    pub(in crate::catalog) fn holds_names(&self) -> bool {
-        self.level.is_set()
-    }
 }

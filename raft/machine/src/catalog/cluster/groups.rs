@@ -27,7 +27,7 @@ impl Cluster {
         }
         self.next_group = self.next_group.max(group_id + 1);
         let drains = |node| self.drains(node);
-        let places = Places::new(&self.nodes, drains, self.effective_candidates(candidates));
+        let places = Places::new(&self.nodes, drains, candidates);
         let replicas = self.loads.choose(&places, replicas);
         self.loads.add(&replicas);
         let group = GroupRecord {
@@ -68,21 +68,14 @@ impl Cluster {
         self.group_changed(group_id);
     }
 
-    /// The candidates that count. Groups that are placed before the level is set ignore them.
-    fn effective_candidates<'a>(&self, candidates: &'a [u64]) -> &'a [u64] {
-        if self.level.is_set() { candidates } else { &[] }
-    }
-
     /// Removes the group of a deleted resource. Its name is held as long as the group may still get
     /// commands done (`closings.rs`).
     pub(in crate::catalog) fn delete_group(&mut self, group_id: u64) {
         if let Some(group) = self.groups.remove(&group_id) {
             self.loads.remove(&group.replicas);
             self.group_changed(group_id);
-            if self.holds_names() {
-                self.closings.begin(group);
-                self.changes.touch(RowName::Closing(group_id));
-            }
+            self.closings.begin(group);
+            self.changes.touch(RowName::Closing(group_id));
         }
     }
 
@@ -109,7 +102,6 @@ impl Cluster {
             return Ok(CatalogAnswer::Done(Done {}));
         }
         let members_min = match group.is_settled() {
-            _ if !self.level.is_set() => 0,
             true => replicas.len().min(group.replicas.len()),
             false => replicas.len().min(group.members_min as usize),
         };

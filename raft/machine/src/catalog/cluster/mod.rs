@@ -50,7 +50,7 @@ impl Cluster {
     /// An empty cluster.
     pub(super) fn new() -> Cluster {
         Cluster {
-            level: Level::ZERO,
+            level: Level::FIRST,
             next_group: GroupId::CATALOG.0 + 1,
             epoch: 0,
             restore: None,

@@ -174,6 +174,6 @@ impl Cluster {
     pub(in crate::catalog) fn level_of_nodes(&self) -> (Level, Vec<u64>) {
         let lowest = self.nodes.values().map(NodeRecord::level).min();
         let held = self.nodes.values().filter(|node| node.node_version().held);
-        (lowest.unwrap_or(Level::ZERO), held.map(|node| node.node_id).collect())
+        (lowest.unwrap_or(Level::FIRST), held.map(|node| node.node_id).collect())
     }
 }

@@ -33,8 +33,8 @@ pub(in crate::catalog) struct Places<'a, D> {
 }
 
 impl<'a, D: Fn(u64) -> bool> Places<'a, D> {
-    /// `candidates` are the nodes that answered the catalog's leader. Without any, as in commands
-    /// of older versions, all nodes are taken to be there.
+    /// `candidates` are the nodes that answered the catalog's leader. Without any, all nodes are
+    /// taken to be there.
     pub(in crate::catalog) fn new(
         nodes: &'a BTreeMap<u64, NodeRecord>,
         drains: D,

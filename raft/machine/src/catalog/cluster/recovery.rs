@@ -20,11 +20,10 @@ use super::{Cluster, placement};
 use crate::catalog::{Answer, rejection};
 use crate::command::catalog::{CatalogAnswer, Done, RejectionReason};
 use crate::command::cluster::{EnterEpoch, RecoverGroup};
-use crate::feature_level::Level;
 
 /// Each epoch's numbers begin at this times the epoch.
 pub(in crate::catalog) const NUMBERS: u64 = 1 << 32;
-/// What an epoch adds to group ids from level 9 on. A topic's id must fit in 35 bits
+/// What an epoch adds to group ids. A topic's id must fit in 35 bits
 /// ([`origin_of_subscription`](crate::command::queue::origin_of_subscription)), which [`NUMBERS`]
 /// exceeds in the eighth epoch. This step leaves room for more than 400.
 pub(in crate::catalog) const GROUPS_STEP: u64 = 1 << 26;
@@ -67,10 +66,7 @@ impl Cluster {
         if command.epoch > self.epoch && command.epoch < EPOCHS_MAX {
             let (first, epochs) = (NUMBERS * command.epoch, command.epoch - self.epoch);
             self.epoch = command.epoch;
-            self.next_group = match self.level >= Level::NINE {
-                true => self.next_group.max(NUMBERS - GROUPS_STEP) + epochs * GROUPS_STEP,
-                false => self.next_group.max(first),
-            };
+            self.next_group = self.next_group.max(NUMBERS - GROUPS_STEP) + epochs * GROUPS_STEP;
             self.changes.version = self.changes.version.max(first);
             if self.restore.is_some() {
                 // Its versions began above those of another cluster's epochs.

@@ -8,7 +8,6 @@ use std::ops::Bound;
 use super::redrive;
 use crate::catalog::resources::Attributes;
 use crate::command::catalog::ResourceKey;
-use crate::feature_level::Level;
 
 /// The names of sources by their target.
 #[derive(Default)]
@@ -53,8 +52,7 @@ impl DeadLetterSources {
 }
 
 fn target(source: &ResourceKey, attributes: &Attributes) -> Option<ResourceKey> {
-    // A stored policy was valid at its level, and later levels read it the same way.
-    let target = redrive::target(Level::LATEST, attributes.get(redrive::POLICY)?)?;
+    let target = redrive::target(attributes.get(redrive::POLICY)?)?;
     let near = target.account == source.account && target.region == source.region;
     near.then_some(target)
 }

@@ -2,7 +2,6 @@
 
 use super::resources::{Attributes, Records, Rules};
 use crate::command::catalog::{CatalogRejection, ResourceKey};
-use crate::feature_level::Level;
 use crate::scan::RowName;
 
 pub mod arn;
@@ -25,16 +24,15 @@ pub(super) struct Queues {
 impl Rules for Queues {
     fn check(
         &self,
-        level: Level,
         records: &Records,
         key: &ResourceKey,
         attributes: &Attributes,
     ) -> Result<(), CatalogRejection> {
-        redrive::check(level, records, key, attributes)
+        redrive::check(records, key, attributes)
     }
 
-    fn are_same(&self, level: Level, attribute: &str, left: &str, right: &str) -> bool {
-        left == right || (attribute == redrive::POLICY && redrive::are_same(level, left, right))
+    fn are_same(&self, attribute: &str, left: &str, right: &str) -> bool {
+        left == right || (attribute == redrive::POLICY && redrive::are_same(left, right))
     }
 
     /// A FIFO queue's message groups never change partitions.

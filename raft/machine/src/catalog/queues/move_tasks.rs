@@ -114,7 +114,7 @@ impl Resources {
         let groups = self.existing(&source)?.partitions.clone();
         if let Some(reason) = self.move_objection(&source, &command) {
             let subject = command.destination.as_ref().unwrap_or(&source);
-            return Err(rejection(reason, arn::of_queue_at(cluster.level, subject)));
+            return Err(rejection(reason, arn::of_queue(subject)));
         }
         let woken = groups.iter().map(|group| Wake::MoveTask(GroupId(*group)));
         cluster.changes.wakes.extend(woken);
@@ -176,16 +176,10 @@ impl Resources {
         self.existing(&source)?;
         let task = self.queues.move_tasks.of(&source).find(|task| task.id == command.id);
         let Some(task) = task else {
-            return Err(rejection(
-                RejectionReason::NoSuchMoveTask,
-                arn::of_queue_at(cluster.level, &source),
-            ));
+            return Err(rejection(RejectionReason::NoSuchMoveTask, arn::of_queue(&source)));
         };
         if task.status() != MoveStatus::Running {
-            return Err(rejection(
-                RejectionReason::MoveTaskRunsNot,
-                arn::of_queue_at(cluster.level, &source),
-            ));
+            return Err(rejection(RejectionReason::MoveTaskRunsNot, arn::of_queue(&source)));
         }
         let mut task = task.clone();
         self.change_move_task(cluster, task.number, |task| task.set_status(MoveStatus::Cancelling));

@@ -9,7 +9,6 @@ use api_policy::{Editor, Permission};
 use raft_types::Millis;
 
 use super::arn;
-use crate::base::arn_partition;
 use crate::catalog::cluster::Cluster;
 use crate::catalog::resources::Resources;
 use crate::catalog::{Answer, rejection};
@@ -28,7 +27,7 @@ impl Resources {
         command: AddPermission,
     ) -> Answer {
         let key = command.key.unwrap_or_default();
-        let resource = arn::of_queue_at(cluster.level, &key);
+        let resource = arn::of_queue(&key);
         let queue = self.existing(&key)?;
         let present = queue.attributes.get(POLICY);
         let present = present.and_then(|json| Editor::parse(json));
@@ -43,7 +42,7 @@ impl Resources {
         }
         policy.add(&Permission {
             label: &command.label,
-            partition: arn_partition::of_region(cluster.level, &key.region),
+            partition: api_arn::partition_of(&key.region),
             accounts: command.accounts.iter().map(String::as_str).collect(),
             service: "SQS",
             actions: &command.actions,

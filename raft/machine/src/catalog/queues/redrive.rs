@@ -11,7 +11,6 @@ use crate::base::arn_partition;
 use crate::catalog::rejection;
 use crate::catalog::resources::{Attributes, Records};
 use crate::command::catalog::{CatalogRejection, RejectionReason, ResourceKey};
-use crate::feature_level::Level;
 
 /// The attribute that names the queue for dead letters.
 pub(super) const POLICY: &str = "RedrivePolicy";
@@ -22,7 +21,6 @@ const FIFO_SUFFIX: &str = ".fifo";
 /// Checks the redrive policy that a queue, which need not exist yet, is about to have, if there is
 /// one among `attributes`. Empty is as good as none.
 pub(super) fn check(
-    level: Level,
     records: &Records,
     source: &ResourceKey,
     attributes: &Attributes,
@@ -30,19 +28,14 @@ pub(super) fn check(
     let Some(policy) = attributes.get(POLICY).filter(|policy| !policy.is_empty()) else {
         return Ok(());
     };
-    match objection(level, records, source, policy) {
+    match objection(records, source, policy) {
         Some(reason) => Err(rejection(reason, policy)),
         None => Ok(()),
     }
 }
 
-fn objection(
-    level: Level,
-    records: &Records,
-    source: &ResourceKey,
-    policy: &str,
-) -> Option<RejectionReason> {
-    let Some(target) = target(level, policy) else {
+fn objection(records: &Records, source: &ResourceKey, policy: &str) -> Option<RejectionReason> {
+    let Some(target) = target(policy) else {
         return Some(RejectionReason::NoDeadLetterTarget);
     };
     if target.account != source.account {
@@ -58,7 +51,7 @@ fn objection(
         return Some(RejectionReason::NoDeadLetterTarget);
     };
     let allowed = queue.attributes.get(ALLOW_POLICY);
-    let denied = allowed.is_some_and(|allow| !admits(level, allow, source));
+    let denied = allowed.is_some_and(|allow| !admits(allow, source));
     denied.then_some(RejectionReason::DeadLetterTargetDenies)
 }
 
@@ -73,18 +66,17 @@ pub(super) fn is_fifo(queue: &ResourceKey) -> bool {
 }
 
 /// The queue that a policy names.
-pub(super) fn target(level: Level, policy: &str) -> Option<ResourceKey> {
-    arn::queue_at(level, &read(policy)?.0)
+pub(super) fn target(policy: &str) -> Option<ResourceKey> {
+    arn::queue(&read(policy)?.0)
 }
 
 /// Whether two policies say the same. Clients send the count as a number or as text, and it is kept
 /// as they sent it. The target may have two ARNs.
-pub(super) fn are_same(level: Level, left: &str, right: &str) -> bool {
+pub(super) fn are_same(left: &str, right: &str) -> bool {
     let (Some((left, left_count)), Some((right, right_count))) = (read(left), read(right)) else {
         return false;
     };
-    left_count == right_count
-        && (left == right || arn_partition::alias(level, &left) == Some(right))
+    left_count == right_count && (left == right || arn_partition::alias(&left) == Some(right))
 }
 
 /// The target's ARN and how often a message may be received.
@@ -96,13 +88,13 @@ fn read(policy: &str) -> Option<(String, u64)> {
 }
 
 /// Whether a redrive allow policy lets a queue send its dead letters.
-fn admits(level: Level, allow: &str, source: &ResourceKey) -> bool {
+fn admits(allow: &str, source: &ResourceKey) -> bool {
     let allow: Value = serde_json::from_str(allow).unwrap_or_default();
     match allow["redrivePermission"].as_str() {
         Some("denyAll") => false,
         Some("byQueue") => {
-            let names =
-                [Level::EIGHT, level].map(|level| Value::from(arn::of_queue_at(level, source)));
+            let names = [arn::of_queue_in(api_arn::STANDARD, source), arn::of_queue(source)]
+                .map(Value::from);
             let allowed = allow["sourceQueueArns"].as_array();
             allowed.is_some_and(|arns| arns.iter().any(|arn| names.contains(arn)))
         }

@@ -6,7 +6,6 @@
 use super::rules::{Attributes, Records, Rules};
 use crate::catalog::rejection;
 use crate::command::catalog::{CatalogRejection, RejectionReason, ResourceKey, ResourceType};
-use crate::feature_level::Level;
 
 #[derive(Default)]
 pub(super) struct Functions;
@@ -14,7 +13,6 @@ pub(super) struct Functions;
 impl Rules for Functions {
     fn check(
         &self,
-        _: Level,
         records: &Records,
         key: &ResourceKey,
         attributes: &Attributes,
@@ -39,7 +37,6 @@ pub(super) struct Events;
 impl Rules for Events {
     fn check(
         &self,
-        _: Level,
         records: &Records,
         key: &ResourceKey,
         _: &Attributes,

@@ -14,7 +14,6 @@ use crate::catalog::{Answer, rejection};
 use crate::command::catalog::{
     CatalogAnswer, CreateResource, Done, RejectionReason, ResourceKey, ResourceRecord,
 };
-use crate::feature_level::Level;
 use crate::scan::RowName;
 
 /// More partitions than any resource needs; a bound on what one command can make.
@@ -32,12 +31,12 @@ impl Resources {
             !planted(Bug::PoisonPanics) || key.name != POISON_QUEUE,
             "a poisoned queue was created"
         );
-        let skips_cooldown = command.skips_cooldown && cluster.level >= Level::FOURTEEN;
-        let is_resting = !skips_cooldown && self.deleted_names.contains(&key);
+
+        let is_resting = !command.skips_cooldown && self.deleted_names.contains(&key);
         let earliest_birth = self.deleted_names.earliest_birth(&key);
         let (records, rules) = self.with_rules(&key);
         if let Some(existing) = records.get(&key) {
-            return agree(cluster.level, existing, &command, rules);
+            return agree(existing, &command, rules);
         }
         if is_resting || cluster.closings.holds(&key) {
             return Err(rejection(RejectionReason::DeletedRecently, &key.name));
@@ -45,7 +44,7 @@ impl Resources {
         if cluster.nodes.is_empty() {
             return Err(rejection(RejectionReason::NoNodes, &key.name));
         }
-        rules.check(cluster.level, records, &key, &command.complete)?;
+        rules.check(records, &key, &command.complete)?;
         let partitions = match rules.has_groups() {
             true => command.partitions.clamp(1, MAX_PARTITIONS),
             false => 0,
@@ -75,7 +74,6 @@ impl Resources {
             partitions,
             growths: Vec::new(),
             stream,
-            has_own_numbers: cluster.level >= Level::NINE,
         };
         cluster.changes.touch(RowName::Resource(key.clone()));
         cluster.touch_shards(&record);
@@ -119,7 +117,7 @@ impl Resources {
         cluster.changes.touch(RowName::Resource(key.clone()));
         let born = resource.stream.iter().flat_map(|stream| &stream.shards);
         let born = born.map(|shard| Millis(shard.born_seconds.saturating_mul(1_000)));
-        let youngest = born.max().filter(|_| cluster.level >= Level::NINE);
+        let youngest = born.max();
         if has_name_cooldown || youngest.is_some() {
             cluster.changes.touch(RowName::DeletedName(key.clone()));
             self.deleted_names.insert(key, youngest.unwrap_or(now));
@@ -130,15 +128,10 @@ impl Resources {
 }
 
 /// The existing resource, if it has the attributes that the caller gave (SQS compares only those).
-fn agree(
-    level: Level,
-    existing: &ResourceRecord,
-    command: &CreateResource,
-    rules: &dyn Rules,
-) -> Answer {
+fn agree(existing: &ResourceRecord, command: &CreateResource, rules: &dyn Rules) -> Answer {
     let same = |name: &str, value: &str| {
         let stored = existing.attributes.get(name).map_or("", String::as_str);
-        rules.are_same(level, name, stored, value)
+        rules.are_same(name, stored, value)
     };
     match command.given.iter().find(|(name, value)| !same(name, value)) {
         Some((name, _)) => Err(rejection(RejectionReason::ResourceDiffers, name)),

@@ -3,7 +3,6 @@
 use super::rules::{Attributes, Records, Rules};
 use crate::catalog::rejection;
 use crate::command::catalog::{CatalogRejection, RejectionReason, ResourceKey};
-use crate::feature_level::Level;
 
 /// The attribute that names the source and the function.
 const PAIR: &str = "Pair";
@@ -15,7 +14,6 @@ impl Rules for Mappings {
     /// The rejection names the other mapping. The account's quota bounds the scan.
     fn check(
         &self,
-        _: Level,
         records: &Records,
         key: &ResourceKey,
         attributes: &Attributes,

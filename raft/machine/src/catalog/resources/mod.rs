@@ -21,7 +21,7 @@ mod transaction;
 mod update;
 
 pub(super) use rules::{Attributes, Records, Rules};
-pub(super) use shards::without_shards;
+pub(super) use shards::{has_shard_rows, without_shards};
 pub use update::GROWTH_SPAN;
 
 /// All resources.

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use super::Resources;
 use crate::command::catalog::{CatalogRejection, ResourceKey, ResourceRecord, ResourceType};
-use crate::feature_level::Level;
 use crate::scan::RowName;
 
 /// Values by their names, as `api` has checked them.
@@ -19,7 +18,6 @@ pub(in crate::catalog) trait Rules {
     /// good as none.
     fn check(
         &self,
-        _level: Level,
         _records: &Records,
         _key: &ResourceKey,
         _attributes: &Attributes,
@@ -28,7 +26,7 @@ pub(in crate::catalog) trait Rules {
     }
 
     /// Whether two values of an attribute are equivalent.
-    fn are_same(&self, _level: Level, _attribute: &str, left: &str, right: &str) -> bool {
+    fn are_same(&self, _attribute: &str, left: &str, right: &str) -> bool {
         left == right
     }
 

@@ -35,7 +35,7 @@ impl Resources {
             return Err(rejection(RejectionReason::ResourceChanged, &key.name));
         }
         let (records, rules) = self.with_rules(&key);
-        rules.check(cluster.level, records, &key, &command.changes)?;
+        rules.check(records, &key, &command.changes)?;
         self.change_attributes(cluster, now, &key, command.changes);
         Ok(CatalogAnswer::Resource(self.existing(&key)?.clone()))
     }

@@ -10,16 +10,15 @@ use super::move_tasks::{CancelMoveTask, ReportMoveTask, StartMoveTask};
 use crate::command::move_tasks::MoveTask;
 
 mod lineage;
-mod of_type;
 mod quotas;
 mod records;
 mod resources;
 mod restore;
 mod streams;
+mod targets;
 mod transaction;
 
 pub use lineage::Lineage;
-pub use of_type::OfType;
 pub use quotas::{Quota, QuotaExceeded, RECORD_BYTES_MAX};
 pub use records::{GroupRecord, Growth, NodeRecord, ResourceKey, ResourceRecord, ResourceType};
 pub use resources::{
@@ -39,7 +38,7 @@ pub struct CatalogCommand {
     /// The operation.
     #[prost(
         oneof = "CatalogOp",
-        tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 23, 24, 30, \
+        tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 23, 24, \
                 31, 32, 33, 40"
     )]
     pub op: Option<CatalogOp>,
@@ -114,9 +113,6 @@ pub enum CatalogOp {
     /// Fills an empty cluster from a backup.
     #[prost(message, tag = "40")]
     Restore(Restore),
-    /// An operation on a resource other than a queue.
-    #[prost(message, tag = "30")]
-    OfType(OfType),
     /// Changes the shards and consumers of a stream.
     #[prost(message, tag = "31")]
     SetStream(SetStream),

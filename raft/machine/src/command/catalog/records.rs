@@ -245,10 +245,6 @@ pub struct ResourceRecord {
     /// A stream's shards and consumers; `None` for other resources. Its shards are the partitions.
     #[prost(message, optional, tag = "9")]
     pub stream: Option<StreamRecord>,
-    /// Whether its sequence numbers are shown from a start of its own. True if it was created at
-    /// level 9 or later: an older node would show lower numbers than a newer one has shown.
-    #[prost(bool, tag = "15")]
-    pub has_own_numbers: bool,
 }
 
 /// A group's placement and owner.

@@ -34,10 +34,10 @@ pub struct CreateResource {
     /// Streams: their first shards, instead of a number of partitions.
     #[prost(message, optional, tag = "8")]
     pub stream: Option<StreamRecord>,
-    /// The account's limits, by the number of their [`Quota`](super::Quota). From level 9 on.
+    /// The account's limits, by the number of their [`Quota`](super::Quota).
     #[prost(btree_map = "int32, uint64", tag = "9")]
     pub quotas: BTreeMap<i32, u64>,
-    /// Whether a deleted name is free as soon as its groups have closed. From level 14 on.
+    /// Whether a deleted name is free as soon as its groups have closed.
     #[prost(bool, tag = "10")]
     pub skips_cooldown: bool,
 }

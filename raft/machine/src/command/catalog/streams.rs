@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 
 use super::records::{ResourceKey, ResourceRecord};
-use crate::feature_level::Level;
 
 /// The shards and consumers of a stream.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
@@ -29,14 +28,9 @@ pub struct StreamRecord {
 }
 
 impl StreamRecord {
-    /// The most shards that the catalog keeps for a stream, including closed ones. From level 17
-    /// on, this only protects the nodes' memory from a client that reshards in a loop.
-    pub fn shards_max(level: Level) -> usize {
-        match level >= Level::SEVENTEEN {
-            true => 100_000,
-            false => 1_024,
-        }
-    }
+    /// The most shards that the catalog keeps for a stream, including closed ones. This protects
+    /// the nodes' memory from a client that reshards in a loop.
+    pub const SHARDS_MAX: usize = 100_000;
 }
 
 /// A shard as the catalog holds it.
@@ -145,11 +139,10 @@ pub struct SetStream {
 }
 
 impl SetStream {
-    /// The shortest command that gives `record` this content in a cluster of this level.
-    pub fn new(record: &ResourceRecord, mut stream: Option<StreamRecord>, level: Level) -> Self {
-        let is_partial = level >= Level::SEVENTEEN;
+    /// The shortest command that gives `record` this content.
+    pub fn new(record: &ResourceRecord, mut stream: Option<StreamRecord>) -> Self {
         let mut removed = Vec::new();
-        if is_partial && let (Some(before), Some(after)) = (&record.stream, &mut stream) {
+        if let (Some(before), Some(after)) = (&record.stream, &mut stream) {
             let numbers = before.shards.iter().map(|shard| shard.number);
             removed.extend(numbers.filter(|number| after.shard(*number).is_none()));
             after.shards = after.shards_unlike(before).cloned().collect();
@@ -158,7 +151,7 @@ impl SetStream {
             key: record.key.clone(),
             version: record.version,
             stream,
-            is_partial,
+            is_partial: true,
             removed,
             ..SetStream::default()
         }

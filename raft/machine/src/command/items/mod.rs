@@ -208,7 +208,7 @@ pub struct WriteItems {
     /// whatever became of the items since.
     #[prost(bytes = "bytes", tag = "4")]
     pub invocation: Bytes,
-    /// A digest of the call's parameters. From level 9 on, a write replies `Mismatch` if its
+    /// A digest of the call's parameters. A write replies `Mismatch` if its
     /// invocation was done with another digest.
     #[prost(fixed64, tag = "5")]
     pub parameters: u64,

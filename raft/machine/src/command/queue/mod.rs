@@ -193,11 +193,10 @@ pub struct Configure {
     /// (`DeduplicationScope=messageGroup`).
     #[prost(bool, tag = "4")]
     pub deduplicate_by_group: bool,
-    /// FIFO: the delay of all messages, those that are there already included. Absent in entries of
-    /// older versions.
+    /// FIFO: the delay of all messages, those that are there already included.
     #[prost(uint64, optional, tag = "5")]
     pub delay_ms: Option<u64>,
-    /// How many partitions the queue has, for receives that wait. 0 in entries of older versions.
+    /// How many partitions the queue has, for receives that wait.
     #[prost(uint32, tag = "6")]
     pub partitions: u32,
 }

@@ -167,7 +167,7 @@ pub struct Advance {
     /// are as far as `to`.
     #[prost(message, repeated, tag = "3")]
     pub subscribers: Vec<Behind>,
-    /// Subscriptions whose queues have more partitions than they use. From level 9 on.
+    /// Subscriptions whose queues have more partitions than they use.
     #[prost(message, repeated, tag = "4")]
     pub grown: Vec<Grown>,
 }
@@ -245,6 +245,6 @@ pub enum TopicRejection {
     TooManySubscriptions = 4,
     /// The subscription would exceed [`SUBSCRIPTION_BYTES_MAX`].
     SubscriptionTooLarge = 8,
-    /// The endpoint was asked to confirm too often. From level 9 on.
+    /// The endpoint was asked to confirm too often.
     TooManyReminders = 10,
 }

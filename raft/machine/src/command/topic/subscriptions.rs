@@ -46,7 +46,7 @@ pub struct Subscription {
     /// In answers: whether its replay has not ended.
     #[prost(bool, tag = "12")]
     pub is_replaying: bool,
-    /// The ARN of the principal that subscribed. Empty if that happened below level 9.
+    /// The ARN of the principal that subscribed.
     #[prost(string, tag = "13")]
     pub principal: String,
     /// The token that confirmed it, so that a second confirmation gets the same reply.
@@ -58,11 +58,11 @@ pub struct Subscription {
     /// It has ended and is hidden, but its token can restore it.
     #[prost(bool, tag = "22")]
     pub ended: bool,
-    /// How often `Subscribe` was repeated while it waited to be confirmed. From level 9 on.
+    /// How often `Subscribe` was repeated while it waited to be confirmed.
     #[prost(uint64, tag = "30")]
     pub reminders: u64,
     /// The partitions of its standard queue that messages go to, the oldest first. Messages before
-    /// the first entry go to the first partition. From level 9 on.
+    /// the first entry go to the first partition.
     #[prost(message, repeated, tag = "31")]
     pub spreads: Vec<Spread>,
     /// The start of its replay, if that lies in a tiered object. `after` is then too low.
@@ -114,7 +114,7 @@ pub struct Subscribe {
     /// The replay for a new subscription.
     #[prost(message, optional, tag = "3")]
     pub replay: Option<Replay>,
-    /// How many subscriptions the topic may have, pending ones included. From level 9 on.
+    /// How many subscriptions the topic may have, pending ones included.
     #[prost(uint32, optional, tag = "8")]
     pub quota: Option<u32>,
 }

@@ -16,7 +16,6 @@ use super::timers::Timers;
 use crate::base::message::{Message, MessageState, Turn};
 use crate::base::payload::{OVERHEAD_BYTES, Payload, Stored};
 use crate::command::queue::Delivered;
-use crate::feature_level::Level;
 use crate::queue::ages::StateCounts;
 use crate::queue::redelay::Redelay;
 
@@ -51,10 +50,10 @@ pub(super) struct Changes {
 }
 
 impl Backlog {
-    pub(super) fn new(fifo: bool, level: Level) -> Backlog {
+    pub(super) fn new(fifo: bool) -> Backlog {
         Backlog {
             messages: Messages::new(),
-            order: DeliveryOrder::new(fifo, level),
+            order: DeliveryOrder::new(fifo),
             timers: Timers::default(),
             in_flight: 0,
             delayed: 0,
@@ -242,8 +241,8 @@ impl Backlog {
 
     /// The same messages in the other kind of line. A queue is of one kind for good, and a leader
     /// proposes its settings before anything else (`Prelude`): in practice there are none.
-    pub(super) fn into_kind(self, fifo: bool, level: Level) -> Backlog {
-        let mut other = Backlog::new(fifo, level);
+    pub(super) fn into_kind(self, fifo: bool) -> Backlog {
+        let mut other = Backlog::new(fifo);
         for (sequence, message) in self.iter() {
             other.add(sequence, message.into_owned());
         }
@@ -374,7 +373,7 @@ impl Backlog {
         let group = message.and_then(|message| groups.get(message.payload().group()));
         group.is_some_and(|group| {
             let mut before = group.members().take_while(|member| *member < sequence);
-            groups.is_open(group) && before.all(with)
+            group.is_open() && before.all(with)
         })
     }
 

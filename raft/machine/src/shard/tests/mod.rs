@@ -1,5 +1,4 @@
 use super::*;
-use crate::command::set_level;
 use crate::command::shard::{
     CloseShard, Expire, Placed, PutRecords, ReadRecords, Recall, RecordEntry, Records,
     ShardRejection, Span,
@@ -29,7 +28,7 @@ fn reply(shard: &mut Machine, now_ms: u64, invocation: &'static [u8], op: ShardO
     let mut replies = shard.apply(&Batch {
         now_ms,
         seed: now_ms,
-        commands: vec![set_level(Level::LATEST), command.encode_to_vec().into()],
+        commands: vec![command.encode_to_vec().into()],
         ..Batch::default()
     });
     replies.pop().unwrap()

@@ -91,11 +91,7 @@ fn kept_after_late_settings() -> Vec<u64> {
         (5_000, settings(2, 100_000, 201)),
     ];
     for (now_ms, op) in history {
-        shard.apply(&Batch {
-            now_ms,
-            commands: vec![set_level(Level::OLDEST), ShardCommand::own(op)],
-            ..Batch::default()
-        });
+        shard.apply(&Batch { now_ms, commands: vec![ShardCommand::own(op)], ..Batch::default() });
     }
     indexes(&reloaded(&shard), 5_000, 0)
 }

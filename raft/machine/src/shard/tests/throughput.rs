@@ -74,9 +74,8 @@ fn small_records_do_not_starve_one_that_exceeds_the_limit() {
 }
 
 #[test]
-fn envelopes_need_level_10_keep_their_mark_and_count_by_their_plain_size() {
+fn envelopes_keep_their_mark_and_count_by_their_plain_size() {
     use crate::command::envelope::MARKER;
-    use crate::command::{RequiredLevel, required_level};
 
     let mut shard = Shard::new();
     shard.settings.bytes_per_second = 100;
@@ -86,8 +85,6 @@ fn envelopes_need_level_10_keep_their_mark_and_count_by_their_plain_size() {
         entry.data = [&MARKER[..], &[200, 0], &[7; 246]].concat().into();
     }
     let envelopes = ShardOp::PutEnvelopes(put.clone());
-    let needed = required_level(MachineKind::Shard, &ShardCommand::own(envelopes.clone()));
-    assert_eq!(needed, RequiredLevel::Level(Level::TEN));
     shard.perform(Millis(1_000), b"", envelopes);
     // The same bytes from a client are plain, and count in full.
     shard.perform(Millis(2_000), b"", ShardOp::Put(put));

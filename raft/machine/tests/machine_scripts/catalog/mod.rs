@@ -1,7 +1,7 @@
 //! Stories of the catalog. Queues belong to account 1 in region r unless written
 //! `account/region/name`.
 //!
-//!     node 1 [disk=a] [zone=z] [peer=host:1] [runs=0.2.0+level.8]
+//!     node 1 [disk=a] [zone=z] [peer=host:1] [runs=0.2.0+level.2]
 //!     create NAME [partitions=1] [replicas=3] [there=1,2] [quota=5] [Attribute=value …] [call=KEY]
 //!     grow NAME [from=1] [to=2] [replicas=3] [there=1,2]
 //!     delete NAME [call=KEY]

@@ -110,7 +110,7 @@ async fn state(local: &StateMachine, messages: u64, index: u64) -> (SnapshotMeta
     };
     let rows = Delta::whole(other.replica.read(Machine::rows));
     local.checkpointer.stage(GROUP, rows).await.unwrap();
-    (meta, Rows::Staged(Fetches::default().hold(GROUP).unwrap(), Level::ZERO))
+    (meta, Rows::Staged(Fetches::default().hold(GROUP).unwrap(), Level::FIRST))
 }
 
 /// What the store would give a restarted node: the index it covers and a digest of the machine.

@@ -24,12 +24,6 @@ pub(super) fn producers(context: &Context, stream: &Stream) -> Vec<Run> {
 }
 
 async fn run(stream: Stream, producer: u8, mut rng: Rng, until: Duration) -> anyhow::Result<()> {
-    let mut probe = call(producer, 0, &mut rng);
-    probe["DryRun"] = true.into();
-    // An older node keeps the cluster below level 15.
-    while now() < until && !is_error(&stream.call("PutRecords", probe.clone()).await, "DryRun") {
-        sleep(PAUSE).await;
-    }
     let mut sent: Vec<Value> = Vec::new();
     while now() < until {
         let input = call(producer, sent.len(), &mut rng);
@@ -67,8 +61,4 @@ fn call(producer: u8, sequence: usize, rng: &mut Rng) -> Value {
         "x-millrace-producer-sequence": sequence.to_string(),
     });
     json!({"Records": records.collect::<Vec<_>>(), "HttpHeaders": headers})
-}
-
-fn is_error(outcome: &Outcome, code: &str) -> bool {
-    matches!(outcome, Outcome::Rejected(error) if error["__type"].to_string().contains(code))
 }

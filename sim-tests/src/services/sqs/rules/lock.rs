@@ -5,8 +5,7 @@
 //! delete begins or the timeout expires, measured from the call's start. One reply may contain
 //! several messages of a group.
 //!
-//! Earlier messages may be received. A queue whose feature level is not set yet withholds those
-//! too. A history does not show levels, so this rule allows both.
+//! Earlier messages may be received.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -64,7 +64,7 @@ fn is_majority(group: &pb::Group, there: &BTreeSet<u64>) -> bool {
     if sets.iter().any(|set| !set.nodes.is_empty()) {
         return sets.iter().all(|set| count(&set.nodes) > set.nodes.len() / 2);
     }
-    // Older nodes do not report their voters.
+    // No replica has reported its voters.
     let nodes = if group.moving.is_empty() { &group.replicas } else { &group.moving };
     count(nodes) > group.replicas.len() / 2
 }

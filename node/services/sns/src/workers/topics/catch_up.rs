@@ -109,9 +109,9 @@ impl Delivery {
         let found = group.replica().read(|machine| {
             let topic = machine.as_topic()?;
             let found = self.audiences.find(group, topic);
-            let (most, bytes_max) = (sender.messages_max(&found), BYTES_MAX);
+            let most = sender.messages_max(&found);
             let messages =
-                topic.messages_since(done, topic.start_of(subscription), most, bytes_max);
+                topic.messages_since(done, topic.start_of(subscription), most, BYTES_MAX);
             Some((found, messages, topic.done()))
         });
         let (found, messages, end) = found?;

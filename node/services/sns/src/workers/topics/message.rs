@@ -114,8 +114,6 @@ impl Message {
             attributes,
             group,
             deduplication_id,
-            // A queue whose feature level is not set yet treats a published message as a moved one.
-            made_new: true,
             published: true,
             ..Incoming::default()
         }

@@ -22,7 +22,7 @@ use super::audience::{Audience, Found, Subscriber};
 use super::deliver::Sender;
 use super::message::Message;
 use super::{BYTES_MAX, Delivery, bytes_of};
-use crate::view::{self, TopicView, TopicViewExt, deliveries_key, topic_of};
+use crate::view::{self, TopicViewExt, deliveries_key, topic_of};
 
 /// A queue that does not accept its messages within this time is left behind.
 const TIMEOUT: Duration = Duration::from_millis(500);
@@ -47,11 +47,11 @@ struct Round {
 
 impl Round {
     fn of(topic: &Topic, sender: &Sender, found: Found) -> Round {
-        let (most, bytes_max) = (sender.messages_max(&found), BYTES_MAX);
+        let most = sender.messages_max(&found);
         Round {
             number: topic.round(),
             done: topic.done(),
-            messages: topic.messages_after(topic.done(), most, bytes_max),
+            messages: topic.messages_after(topic.done(), most, BYTES_MAX),
             behind: topic.behind().clone(),
             found,
         }

@@ -139,8 +139,7 @@ fn grown(before: Option<&ResourceRecord>, op: &CatalogOp) -> Option<ResourceReco
         | CatalogOp::RaiseLevel(_)
         | CatalogOp::RecoverGroup(_)
         | CatalogOp::CloseReplicas(_)
-        | CatalogOp::EnterEpoch(_)
-        | CatalogOp::OfType(_) => None,
+        | CatalogOp::EnterEpoch(_) => None,
     }
 }
 

@@ -6,7 +6,6 @@ use crate::command::catalog::{
     CatalogAnswer, CatalogCommand, CatalogReply, ConsumerRecord, CreateResource, NodeRecord,
     ResourceType, SetAttributes, SetStream, StreamRecord, TagResource,
 };
-use crate::command::cluster::RaiseLevel;
 use crate::{Machine, MachineKind, Reply};
 
 /// Whether the catalog rejects an operation for its record's size. Any other rejection panics.
@@ -24,12 +23,10 @@ fn is_too_large(catalog: &mut Machine, op: CatalogOp) -> bool {
     true
 }
 
-fn catalog(level: u32) -> Machine {
+fn catalog() -> Machine {
     let mut catalog = Machine::new(MachineKind::Catalog);
-    let node =
-        NodeRecord { node_id: 1, version: "0.9.0+level.9".to_owned(), ..NodeRecord::default() };
+    let node = NodeRecord { node_id: 1, ..NodeRecord::default() };
     is_too_large(&mut catalog, CatalogOp::RegisterNode(node));
-    is_too_large(&mut catalog, CatalogOp::RaiseLevel(RaiseLevel { to: level }));
     catalog
 }
 
@@ -58,7 +55,7 @@ fn set(key: &ResourceKey, name: &str, size: usize) -> CatalogOp {
 fn no_operation_grows_a_record_beyond_the_bound() {
     use ResourceType::{PlatformApplication, Queue, Stream, Table, Topic};
     for resource_type in [Queue, Topic, PlatformApplication, Stream, Table] {
-        let (catalog, key) = (&mut catalog(9), ResourceKey::default().with_type(resource_type));
+        let (catalog, key) = (&mut catalog(), ResourceKey::default().with_type(resource_type));
         assert!(is_too_large(catalog, create(&key, 11)));
         assert!(!is_too_large(catalog, create(&key, 6)));
         let before = catalog.as_catalog().unwrap().resource(&key).unwrap().clone();
@@ -79,15 +76,12 @@ fn no_operation_grows_a_record_beyond_the_bound() {
 }
 
 #[test]
-fn a_record_from_before_the_bound_can_shrink_and_go() {
-    let (catalog, key) = (&mut catalog(8), ResourceKey::default());
-    assert!(!is_too_large(catalog, create(&key, 30)));
-    is_too_large(catalog, CatalogOp::RaiseLevel(RaiseLevel { to: 9 }));
-    assert!(is_too_large(catalog, set(&key, "First", 31)));
-    assert!(!is_too_large(catalog, set(&key, "First", 20)));
+fn the_memory_of_a_record_is_counted_until_it_is_deleted() {
+    let (catalog, key) = (&mut catalog(), ResourceKey::default());
+    assert!(!is_too_large(catalog, create(&key, 6)));
     let record_bytes =
         |catalog: &Machine| catalog.as_catalog().unwrap().resources.totals.memory_bytes;
-    assert_eq!(record_bytes(catalog) >> 20, 2);
+    assert_eq!(record_bytes(catalog) >> 19, 1);
     assert!(!is_too_large(catalog, CatalogOp::DeleteResource(key)));
     assert_eq!(record_bytes(catalog), 0);
 }

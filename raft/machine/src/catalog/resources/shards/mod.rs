@@ -1,6 +1,6 @@
 //! The shards of streams: EndShard, and their rows.
 //!
-//! In memory, a stream's record has all its shards. From level 17 on, each shard is a row of its
+//! In memory, a stream's record has all its shards. In checkpoints, each shard is a row of its
 //! own, and the stream's row has neither shards nor partitions. So a checkpoint writes only the
 //! shards that changed.
 
@@ -16,7 +16,6 @@ use crate::command::catalog::{
     CatalogAnswer, CatalogRejection, Done, EndShard, RejectionReason, ResourceKey, ResourceRecord,
     ResourceType, ShardRecord, StreamRecord,
 };
-use crate::feature_level::Level;
 use crate::scan::RowName;
 
 /// The row of a shard.
@@ -28,15 +27,15 @@ pub(in crate::catalog) struct ShardRow {
     shard: Option<ShardRecord>,
 }
 
-impl Cluster {
-    /// Whether the shards of a resource have their own rows.
-    pub(in crate::catalog) fn has_shard_rows(&self, key: &ResourceKey) -> bool {
-        self.level >= Level::SEVENTEEN && key.resource_type() == ResourceType::Stream
-    }
+/// Whether the shards of a resource have their own rows.
+pub(in crate::catalog) fn has_shard_rows(key: &ResourceKey) -> bool {
+    key.resource_type() == ResourceType::Stream
+}
 
+impl Cluster {
     /// Notes that a shard was added, changed or removed.
     pub(super) fn touch_shard(&mut self, key: &ResourceKey, number: u32) {
-        if self.has_shard_rows(key) {
+        if has_shard_rows(key) {
             self.changes.touch(RowName::Shard(key.clone(), number));
         }
     }
@@ -57,8 +56,8 @@ impl Cluster {
         stream: &StreamRecord,
     ) -> Result<(), CatalogRejection> {
         let is_sorted = stream.shards.is_sorted_by(|a, b| a.number < b.number);
-        let fits = stream.shards.len() <= StreamRecord::shards_max(self.level);
-        match fits && (is_sorted || !self.has_shard_rows(key)) {
+        let fits = stream.shards.len() <= StreamRecord::SHARDS_MAX;
+        match fits && (is_sorted || !has_shard_rows(key)) {
             true => Ok(()),
             false => Err(rejection(RejectionReason::BadPlacement, &key.name)),
         }
@@ -88,14 +87,6 @@ impl Resources {
         Ok(CatalogAnswer::Done(Done {}))
     }
 
-    /// Moves the shards of all streams to their own rows, when the cluster reaches level 17.
-    pub(in crate::catalog) fn migrate_streams(&self, cluster: &mut Cluster) {
-        for (key, record) in self.records.iter().filter(|(_, record)| record.stream.is_some()) {
-            cluster.changes.touch(RowName::Resource(key.clone()));
-            cluster.touch_shards(record);
-        }
-    }
-
     pub(in crate::catalog) fn shard_row(&self, key: &ResourceKey, number: u32) -> Option<ShardRow> {
         let shard = self.records.get(key)?.stream.as_ref()?.shard(number)?;
         Some(ShardRow { stream: Some(key.clone()), shard: Some(shard.clone()) })
@@ -104,7 +95,7 @@ impl Resources {
     /// The names of the shards' rows from `first` on. Their table is the last one.
     pub(in crate::catalog) fn shard_names_from<'a>(
         &'a self,
-        cluster: &'a Cluster,
+
         first: &RowName,
     ) -> impl Iterator<Item = RowName> + use<'a> {
         let (first, number) = match first {
@@ -112,7 +103,7 @@ impl Resources {
             _ => (ResourceKey::default().with_type(ResourceType::Stream), 0),
         };
         let records = self.records.range(first.clone()..);
-        let streams = records.take_while(|(key, _)| cluster.has_shard_rows(key));
+        let streams = records.take_while(|(key, _)| has_shard_rows(key));
         streams.flat_map(move |(key, record)| {
             let from = if *key == first { number } else { 0 };
             let shards = record.stream.iter().flat_map(|stream| &stream.shards);

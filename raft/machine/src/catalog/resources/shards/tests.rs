@@ -6,7 +6,6 @@ use crate::command::Batch;
 use crate::command::catalog::{
     CatalogCommand, CatalogOp, CatalogReply, CreateResource, NodeRecord, SetStream, ShardPhase,
 };
-use crate::command::cluster::RaiseLevel;
 use crate::{Machine, MachineKind, tables};
 
 /// A catalog with one stream, and the rows of its checkpoints.
@@ -20,15 +19,10 @@ fn key() -> ResourceKey {
 }
 
 impl Fixture {
-    fn new(level: u32, shards: u32) -> Fixture {
+    fn new(shards: u32) -> Fixture {
         let mut fixture =
             Fixture { catalog: Machine::new(MachineKind::Catalog), rows: BTreeMap::new() };
-        fixture.apply(CatalogOp::RegisterNode(NodeRecord {
-            node_id: 1,
-            version: "0.9.0+level.17".to_owned(),
-            ..NodeRecord::default()
-        }));
-        fixture.apply(CatalogOp::RaiseLevel(RaiseLevel { to: level }));
+        fixture.apply(CatalogOp::RegisterNode(NodeRecord { node_id: 1, ..NodeRecord::default() }));
         let shard = |number| ShardRecord { number, ..ShardRecord::default() };
         fixture.apply(CatalogOp::CreateResource(CreateResource {
             key: Some(key()),
@@ -63,7 +57,7 @@ impl Fixture {
     fn change(&mut self, change: impl FnOnce(&mut Vec<ShardRecord>)) -> bool {
         let mut stream = self.stream().clone();
         change(&mut stream.shards);
-        let set = SetStream::new(self.record(), Some(stream), self.catalog.level());
+        let set = SetStream::new(self.record(), Some(stream));
         self.apply(CatalogOp::SetStream(set))
     }
 
@@ -118,7 +112,7 @@ impl Fixture {
 
 #[test]
 fn closing_one_of_many_shards_writes_little() {
-    let mut fixture = Fixture::new(17, 400);
+    let mut fixture = Fixture::new(400);
     assert_eq!(fixture.shard_rows(), 400);
     assert!(fixture.split_all());
     assert_eq!(fixture.shard_rows(), 1_200);
@@ -136,20 +130,6 @@ fn closing_one_of_many_shards_writes_little() {
     assert_eq!(fixture.catalog.as_catalog().unwrap().groups().count(), 1_199);
     assert!(fixture.apply(CatalogOp::DeleteResource(key())));
     assert_eq!(fixture.shard_rows(), 0);
-}
-
-#[test]
-fn a_stream_migrates_in_the_middle_of_resharding() {
-    assert!(!Fixture::new(16, 400).split_all());
-    let mut fixture = Fixture::new(16, 4);
-    assert!(fixture.split_all() && !fixture.end(0));
-    assert_eq!(fixture.shard_rows(), 0);
-    let before = fixture.record().clone();
-    assert!(fixture.apply(CatalogOp::RaiseLevel(RaiseLevel { to: 17 })));
-    assert_eq!(fixture.shard_rows(), 12);
-    assert_eq!(fixture.record(), &before);
-    assert!(fixture.end(0));
-    assert_eq!(fixture.stream().shards[4].phase(), ShardPhase::Open);
 }
 
 #[test]

@@ -1,11 +1,9 @@
-//! Every operation, field, kind of row and message of peers has a level: this reads the sources and
-//! compares their tags with `feature_level/table`.
+//! Compares `tags.txt` with the tags in the sources, so that a changed or reused tag shows in a
+//! diff. `MILLRACE_REWRITE=1` writes the file.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
-
-use raft::feature_level::{Level, table};
 
 /// The sources that declare what logs and states contain, each with its module's path.
 const SOURCES: [(&str, &str); 3] = [
@@ -14,8 +12,8 @@ const SOURCES: [(&str, &str); 3] = [
     ("src/group/wire.rs", "group/wire"),
 ];
 
-/// Tags by the path of the type that has them.
-type Found = BTreeMap<String, BTreeSet<u32>>;
+/// For each tag: the path of its type, its number, and the field's name and encoding.
+type Found = BTreeSet<(String, u32, String)>;
 
 fn rust_files(path: &Path, found: &mut Vec<PathBuf>) {
     if path.is_file() {
@@ -59,22 +57,28 @@ fn number(text: &str) -> Option<u32> {
 
 fn scan_rust(module: &str, source: &str, found: &mut Found) {
     let mut current = String::new();
-    for line in source.lines() {
+    let lines = source.lines().map(str::trim).filter(|line| !line.starts_with("//"));
+    let mut lines = lines.peekable();
+    while let Some(line) = lines.next() {
         if let Some(name) = declared(line, &["struct", "enum"]) {
             current = format!("{module}::{name}");
         }
-        let tag = line.split_once("tag = \"").and_then(|(_, rest)| rest.split_once('"'));
-        // A variant of an enumeration, such as `NoSuchQueue = 3,`.
-        let variant = line.trim().strip_suffix(',').and_then(|line| line.split_once(" = "));
-        let variant = variant.filter(|(name, _)| name.chars().all(char::is_alphanumeric));
-        let constant = line.split_once("u8 = ").filter(|_| module == "machine::tables");
-        let constant = constant.and_then(|(_, rest)| rest.strip_suffix(';'));
-        if let Some(number) = constant.and_then(number) {
-            found.entry(module.to_owned()).or_default().insert(number);
-        }
-        let tag = tag.map(|(tag, _)| tag).or(variant.map(|(_, number)| number));
-        if let Some(number) = tag.and_then(number) {
-            found.entry(current.clone()).or_default().insert(number);
+        if let Some((encoding, tag)) = line.split_once(", tag = \"") {
+            let field = lines.peek().unwrap().split(':').next().unwrap();
+            let name = field.rsplit(' ').next().unwrap().trim_end_matches(',');
+            let encoding = encoding.trim_start_matches("#[prost(");
+            let tag = number(tag.split('"').next().unwrap()).unwrap();
+            found.insert((current.clone(), tag, format!("{name}: {encoding}")));
+        } else if let Some((left, right)) = line.split_once(" = ")
+            && let Some(tag) = number(right.trim_end_matches([',', ';']))
+        {
+            if left.chars().all(char::is_alphanumeric) && right.ends_with(',') {
+                // A variant of an enumeration, such as `NoSuchQueue = 3,`.
+                found.insert((current.clone(), tag, left.to_owned()));
+            } else if module == "machine::tables" {
+                let table = left.trim_end_matches(": u8").rsplit(' ').next().unwrap();
+                found.insert((module.to_owned(), tag, table.to_owned()));
+            }
         }
     }
 }
@@ -94,10 +98,10 @@ fn scan_proto(source: &str, found: &mut Found) {
             });
         } else if line.ends_with('}') && !line.contains('{') {
             open.pop();
-        } else if let Some((_, rest)) = line.split_once(" = ")
+        } else if let Some((field, rest)) = line.split_once(" = ")
             && let Some(tag) = rest.strip_suffix(';').and_then(number)
         {
-            found.entry(top.unwrap()).or_default().insert(tag);
+            found.insert((top.unwrap(), tag, field.to_owned()));
         }
     }
 }
@@ -119,61 +123,20 @@ fn in_the_sources() -> Found {
     found
 }
 
-fn in_the_table() -> Found {
-    let mut known = Found::new();
-    for tags in table::all() {
-        let base = tags.base.iter().flat_map(Clone::clone);
-        let newer = tags.newer.iter().map(|(tag, _)| *tag);
-        let twice = known.insert(tags.name.to_owned(), base.chain(newer).collect());
-        assert!(twice.is_none(), "{} has two lines", tags.name);
-    }
-    known
-}
-
 #[test]
-fn every_tag_has_a_level() {
-    let (found, known) = (in_the_sources(), in_the_table());
-    let mut faults = Vec::new();
-    for name in found.keys().chain(known.keys()).collect::<BTreeSet<_>>() {
-        let (none, none_too) = (BTreeSet::new(), BTreeSet::new());
-        let found = found.get(name).unwrap_or(&none);
-        let known = known.get(name).unwrap_or(&none_too);
-        for tag in found.difference(known) {
-            faults.push(format!(
-                "{name} has a tag {tag} without a level: give it one in feature_level/table"
-            ));
-        }
-        for tag in known.difference(found) {
-            faults.push(format!(
-                "{name} has no tag {tag} any more: tags stay forever, as unused ones"
-            ));
-        }
+fn tags_are_as_listed() {
+    let line = |(owner, tag, field)| format!("{owner} {tag} {field}\n");
+    let found: String = in_the_sources().into_iter().map(line).collect();
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tags.txt");
+    if std::env::var_os("MILLRACE_REWRITE").is_some() {
+        fs::write(&file, &found).unwrap();
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
-}
-
-#[test]
-fn levels_are_of_releases_that_this_one_knows() {
-    for tags in table::all() {
-        for (tag, level) in tags.newer {
-            let is_known = (Level::OLDEST..=Level::LATEST).contains(level);
-            assert!(is_known, "{} {tag} has level {level}", tags.name);
-        }
-    }
-}
-
-#[test]
-fn a_new_tag_is_noticed() {
-    let mut found = Found::new();
-    scan_rust(
-        "command::queue",
-        "pub struct Send {\n    #[prost(message, repeated, tag = \"7\")]\n    pub entries: u8,\n}\n\
-         pub(super) enum Outcome {\n    Done = 12,\n}",
-        &mut found,
+    let listed = fs::read_to_string(&file).unwrap();
+    let [listed, found] = [&listed, &found].map(|text| BTreeSet::from_iter(text.lines()));
+    let (removed, added) = (&listed - &found, &found - &listed);
+    assert!(
+        removed.is_empty() && added.is_empty(),
+        "run this with MILLRACE_REWRITE=1 if these changes are intended:\n\
+         removed: {removed:#?}\nadded: {added:#?}"
     );
-    scan_proto("message Frame {\n  oneof body {\n    Sizes sizes = 99;\n  }\n}\n", &mut found);
-    let tags = |name: &str| found[name].iter().copied().collect::<Vec<_>>();
-    assert_eq!(tags("command::queue::Send"), [7]);
-    assert_eq!(tags("command::queue::Outcome"), [12]);
-    assert_eq!(tags("peer.proto::Frame"), [99]);
 }
