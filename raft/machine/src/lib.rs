@@ -24,6 +24,7 @@ pub mod events;
 pub mod feature_level;
 pub mod items;
 mod kind;
+mod log_policy;
 mod parked;
 pub mod queue;
 mod reply;
@@ -48,6 +49,7 @@ pub use base::summary::ChunkSummary;
 pub use base::tier;
 pub use base::window::WindowStats;
 pub use kind::MachineKind;
+pub use log_policy::LogPolicy;
 pub use parked::ParkedMessages;
 pub use reply::{Answer, AnswerMessage, FromFiles, PendingReply, Reply};
 pub use scan::{Position, ScanCursor};
@@ -78,6 +80,11 @@ impl Machine {
     #[inline]
     pub fn level(&self) -> Level {
         self.0.level()
+    }
+
+    /// What it needs from its log. Constant time.
+    pub fn log_policy(&self) -> LogPolicy {
+        self.0.log_policy()
     }
 
     /// The queue partition, if it is one.
@@ -293,6 +300,11 @@ trait StateMachine: Any + Send + Sync {
 
     /// This has no default: a kind that reused a number after a recovery would lose data silently.
     fn skip_numbers(&mut self, skip: Skip);
+
+    /// For kinds whose payloads go to files.
+    fn log_policy(&self) -> LogPolicy {
+        LogPolicy::default()
+    }
 
     /// For kinds whose blocks may stay in the log.
     fn trace(&mut self, _entry: LogEntry) {}

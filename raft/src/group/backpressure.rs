@@ -10,7 +10,7 @@
 //! - Without such a majority the group does not grow. Full followers then get its entries again,
 //!   because deletes need them.
 //! - A leader cannot fall behind, so a full one gives up its leadership.
-//! - A video stream stops as soon as one voter has no room for video. That voter would otherwise
+//! - A group of bulk data stops as soon as one voter has no room for it. That voter would otherwise
 //!   keep receiving it until the node is full.
 //!
 //! The catalog is never held back: it is small, and it deletes whole resources. All of this only
@@ -29,7 +29,7 @@ use tokio::time::Instant;
 use super::replica::Replica;
 use super::shortages::{FreeSpace, Shortages};
 use super::{Group, GroupDeps, Metrics, RaftHandle};
-use crate::machine::{Machine, MachineKind};
+use crate::machine::Machine;
 use crate::node_liveness::NodeLiveness;
 use crate::peers::Peers;
 use crate::types::{GroupId, LogIndex, NodeId};
@@ -207,11 +207,11 @@ impl Group {
         let shortages = &self.deps.shortages;
         let stops = |node| shortages.stops(node, self.id);
         // A full node is not counted here, because entries are withheld from it.
-        let stops_video = |node| stops(node) && !shortages.is_full(node);
+        let stops_bulk = |node| stops(node) && !shortages.is_full(node);
         if !shortages.are_any() || !self.raft.voter_ids().any(stops) {
             Growth::Allowed
         } else if !self.backpressure.has_majority(|node| !stops(node))
-            || (self.kind == MachineKind::Video && self.raft.voter_ids().any(stops_video))
+            || (self.log_policy().is_bulk && self.raft.voter_ids().any(stops_bulk))
         {
             Growth::Throttled
         } else if shortages.is_full(self.me) {

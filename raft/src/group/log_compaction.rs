@@ -8,9 +8,8 @@ use openraft::LogIdOptionExt;
 use openraft::async_runtime::WatchReceiver;
 
 use super::{Group, ProposeError};
-use crate::machine::Machine;
-use crate::machine::queue::Queue;
-use crate::types::{LogIndex, MachineKind};
+use crate::machine::{LogPolicy, Machine};
+use crate::types::LogIndex;
 
 /// The limit on checkpointed entries that are kept for lagging followers, in bytes.
 const KEPT_BYTES_MAX: u64 = 8 << 20;
@@ -18,19 +17,6 @@ const KEPT_BYTES_MAX: u64 = 8 << 20;
 /// While the disk is nearly full, a group whose log has so much without a checkpoint gets one.
 /// Payloads of fewer bytes would stay with the rows, and be written more than once.
 const DISK_BYTES_MAX: u64 = 4 << 20;
-
-/// A shard gets a checkpoint after this much of its log, at the latest. Its records all go to files
-/// in the end, while most messages of a queue are deleted first. To wait would only take memory.
-const SHARD_BYTES_MAX: u64 = 32 << 20;
-
-/// The same limit for the buffer of a delivery stream. Many of them may be filling at once.
-const BUFFER_BYTES_MAX: u64 = 512 << 10;
-
-/// The same limit for a partition of time series. Its sealed blocks wait in memory until then.
-const SERIES_BYTES_MAX: u64 = 16 << 20;
-
-/// The same limit for a video stream. A node has many cameras, and each holds this much in memory.
-const VIDEO_BYTES_MAX: u64 = 768 << 10;
 
 /// How urgently the WAL needs the space of a group's oldest entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,8 +53,8 @@ impl Group {
             let matched = metrics.replication.iter().flatten().map(|(_, last)| *last);
             matched.fold(metrics.last_applied, Ord::min).next_index()
         };
-        if self.kind == MachineKind::Video {
-            // While a follower is absent, cameras would fill the cache that queues need.
+        if self.log_policy().is_bulk {
+            // While a follower is absent, bulk data would fill the cache that other groups need.
             end = end.max(self.replica.checkpointed());
         }
         self.log.uncache_before(LogIndex(end));
@@ -105,24 +91,16 @@ impl Group {
 
     /// Whether [`Group::limit_log`] has nothing to do until the next update, short of pressure.
     pub(crate) fn is_within_limits(&self, checkpoint_bytes: u64) -> bool {
+        let policy = self.log_policy();
         self.log.bytes_since_purge() <= KEPT_BYTES_MAX.min(checkpoint_bytes)
             && self.replica.senders().is_empty()
             && !self.keeps_uploaded_blocks()
-            && !self.wants_checkpoint()
-            && !(self.is_buffer() && self.uncovered_bytes() > BUFFER_BYTES_MAX)
-            && !(self.kind == MachineKind::Video && self.uncovered_bytes() > VIDEO_BYTES_MAX)
+            && !policy.wants_checkpoint
+            && policy.checkpoint_bytes_max.is_none_or(|max| self.uncovered_bytes() <= max)
     }
 
-    fn wants_checkpoint(&self) -> bool {
-        let wants = |machine: &Machine| machine.as_queue().is_some_and(Queue::wants_checkpoint);
-        self.kind == MachineKind::Queue && self.replica.read(wants)
-    }
-
-    fn is_buffer(&self) -> bool {
-        self.kind == MachineKind::Shard
-            && self
-                .replica
-                .read(|machine| machine.as_shard().is_some_and(|shard| shard.buffer().is_some()))
+    pub(crate) fn log_policy(&self) -> LogPolicy {
+        self.replica.read(Machine::log_policy)
     }
 
     /// The bytes of the entries that no checkpoint covers.
@@ -132,7 +110,7 @@ impl Group {
     }
 
     /// Checkpoints once the log has grown by `checkpoint_bytes`, and purges what is covered. Under
-    /// pressure it keeps no covered entries, or a video stream fewer with each call.
+    /// pressure it keeps no covered entries, or for bulk data fewer with each call.
     ///
     /// # Errors
     /// If the replica has stopped.
@@ -157,11 +135,12 @@ impl Group {
             }
             return Ok(());
         }
+        let policy = self.log_policy();
         if pressure != Pressure::None {
-            // Cameras keep the WAL at its budget. If they purged everything, a follower that was
+            // Bulk data keeps the WAL at its budget. If it purged everything, a follower that was
             // restarting just then would need a snapshot.
-            let keep_bytes = match (self.kind, pressure) {
-                (MachineKind::Video, Pressure::Some) if !is_requested => {
+            let keep_bytes = match pressure {
+                Pressure::Some if policy.is_bulk && !is_requested => {
                     self.log.bytes_before(LogIndex(self.replica.checkpointed())) / 4 * 3
                 }
                 _ => 0,
@@ -169,25 +148,16 @@ impl Group {
             self.purge_checkpointed(keep_bytes, pressure == Pressure::Critical).await?;
             return self.checkpoint().await;
         }
-        if self.wants_checkpoint() {
+        if policy.wants_checkpoint {
             self.checkpoint().await?;
         }
         let mut keep_bytes = KEPT_BYTES_MAX.min(checkpoint_bytes);
         let mut checkpoint_bytes = checkpoint_bytes;
-        if matches!(self.kind, MachineKind::Shard | MachineKind::Series | MachineKind::Video) {
+        if let Some(bytes_max) = policy.checkpoint_bytes_max {
             // A follower that misses the log needs a snapshot. Early checkpoints must not make the
             // log shorter.
             keep_bytes = keep_bytes.max(checkpoint_bytes / 2);
-            checkpoint_bytes = checkpoint_bytes.min(SHARD_BYTES_MAX);
-        }
-        if self.kind == MachineKind::Series {
-            checkpoint_bytes = checkpoint_bytes.min(SERIES_BYTES_MAX);
-        }
-        if self.kind == MachineKind::Video {
-            checkpoint_bytes = checkpoint_bytes.min(VIDEO_BYTES_MAX);
-        }
-        if self.is_buffer() {
-            checkpoint_bytes = checkpoint_bytes.min(BUFFER_BYTES_MAX);
+            checkpoint_bytes = checkpoint_bytes.min(bytes_max);
         }
         let bytes = self.log.bytes_since_purge();
         if bytes <= keep_bytes.min(checkpoint_bytes) {

@@ -17,7 +17,7 @@ const FRESH: Duration = Duration::from_secs(5);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Shortage {
     /// It is above a high watermark: these groups, of its largest resources, must not grow there.
-    /// Video streams are also listed when video has used its share of the disk.
+    /// Groups of bulk data are also listed when they have used their share of the disk.
     Largest(BTreeSet<GroupId>),
     /// It is full: no group may grow there.
     Full {
@@ -33,17 +33,17 @@ pub enum Shortage {
 pub struct FreeSpace {
     /// The bytes up to the low watermark.
     pub bytes: u64,
-    /// The bytes up to video's share.
-    pub video_bytes: u64,
+    /// The bytes up to the share of bulk data.
+    pub bulk_bytes: u64,
 }
 
 impl FreeSpace {
     /// A node that reports nothing is taken to have room.
-    pub const UNKNOWN: FreeSpace = FreeSpace { bytes: u64::MAX, video_bytes: u64::MAX };
+    pub const UNKNOWN: FreeSpace = FreeSpace { bytes: u64::MAX, bulk_bytes: u64::MAX };
 
-    /// The bytes for a video stream, or for another group.
-    pub fn bytes_for(self, is_video: bool) -> u64 {
-        self.bytes.min(if is_video { self.video_bytes } else { u64::MAX })
+    /// The bytes for a group of bulk data, or for another one.
+    pub fn bytes_for(self, is_bulk: bool) -> u64 {
+        self.bytes.min(if is_bulk { self.bulk_bytes } else { u64::MAX })
     }
 }
 
@@ -93,8 +93,8 @@ impl Shortages {
     /// Records a node's free space. It is rounded down by up to an eighth, so it rarely changes.
     pub fn report_free(&self, node: NodeId, free: FreeSpace) {
         let coarse = |bytes: u64| bytes & (u64::MAX << bytes.max(8).ilog2().saturating_sub(3));
-        let (bytes, video_bytes) = (coarse(free.bytes), coarse(free.video_bytes));
-        self.0.free.write().insert(node, FreeSpace { bytes, video_bytes });
+        let (bytes, bulk_bytes) = (coarse(free.bytes), coarse(free.bulk_bytes));
+        self.0.free.write().insert(node, FreeSpace { bytes, bulk_bytes });
     }
 
     /// A node's free space at its last report.

@@ -166,7 +166,7 @@ impl Groups {
 async fn write_backlogs(groups: &[Arc<Group>]) {
     let (mut backlogs, mut total) = (Vec::new(), 0);
     for group in groups {
-        if matches!(group.kind(), MachineKind::Queue | MachineKind::Topic)
+        if group.log_policy().has_backlog
             && let bytes @ BACKLOG_BYTES_MIN.. = group.unwritten_bytes()
         {
             backlogs.push(group);

@@ -86,7 +86,7 @@ impl PeerService for PeerHandler {
         let free = self.groups.shortages().free(self.groups.me());
         let mut state = pb::NodeStateReply {
             room_bytes: Some(free.bytes),
-            video_room_bytes: Some(free.video_bytes),
+            bulk_room_bytes: Some(free.bulk_bytes),
             clock_ms: self.clock.own().0,
             time_ms: self.clock.stamp().map(|time| time.0),
             ..pb::NodeStateReply::default()

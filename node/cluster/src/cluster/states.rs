@@ -97,7 +97,7 @@ async fn ask(peers: Arc<Peers>, node: NodeId) -> Answer {
 }
 
 fn free_space(state: &pb::NodeStateReply) -> Option<FreeSpace> {
-    Some(FreeSpace { bytes: state.room_bytes?, video_bytes: state.video_room_bytes? })
+    Some(FreeSpace { bytes: state.room_bytes?, bulk_bytes: state.bulk_room_bytes? })
 }
 
 fn shortage(state: pb::NodeStateReply) -> Option<Shortage> {

@@ -127,7 +127,7 @@ fn report_free(groups: &Groups, space: Space, bounds: Bounds, video: VideoUsage)
     let used = space.total_bytes.saturating_sub(space.free_bytes);
     let free = FreeSpace {
         bytes: bounds.low.saturating_sub(used),
-        video_bytes: match video.is_throttled {
+        bulk_bytes: match video.is_throttled {
             true => 0,
             false => video.limit_bytes.unwrap_or(u64::MAX).saturating_sub(video.bytes),
         },

@@ -13,8 +13,8 @@ use crate::command::Batch;
 use crate::command::queue::{QueueCommand, QueueOp};
 use crate::feature_level::Level;
 use crate::{
-    DeferredRows, Delta, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, StateMachine,
-    Wake, WindowStats,
+    DeferredRows, Delta, LogPolicy, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip,
+    StateMachine, Wake, WindowStats,
 };
 
 impl StateMachine for Queue {
@@ -24,6 +24,14 @@ impl StateMachine for Queue {
 
     fn now(&self) -> Millis {
         self.clock.now()
+    }
+
+    fn log_policy(&self) -> LogPolicy {
+        LogPolicy {
+            wants_checkpoint: self.wants_checkpoint(),
+            has_backlog: true,
+            ..LogPolicy::default()
+        }
     }
 
     fn level(&self) -> Level {

@@ -20,8 +20,8 @@ use crate::command::series::{SeriesCommand, SeriesOp, SeriesReply};
 use crate::feature_level::Level;
 use crate::tables::{INVOCATIONS, MESSAGES, META, OPEN_POINTS, POINT_BLOCKS, SERIES};
 use crate::{
-    Chunk, DeferredRows, Delta, MachineKind, MessageRow, ParkedMessages, Position, Reply, Row,
-    RowValue, ScanCursor, Skip, StateMachine, Stored, WindowStats,
+    Chunk, DeferredRows, Delta, LogPolicy, MachineKind, MessageRow, ParkedMessages, Position,
+    Reply, Row, RowValue, ScanCursor, Skip, StateMachine, Stored, WindowStats,
 };
 
 /// The open blocks in one portion of a cut: at most 8 MiB.
@@ -123,6 +123,11 @@ impl StateMachine for Series {
 
     fn now(&self) -> Millis {
         self.clock.now()
+    }
+
+    fn log_policy(&self) -> LogPolicy {
+        // Sealed blocks wait in memory until a checkpoint.
+        LogPolicy { checkpoint_bytes_max: Some(16 << 20), ..LogPolicy::default() }
     }
 
     fn level(&self) -> Level {

@@ -35,7 +35,8 @@ use crate::command::shard::{
 use crate::feature_level::Level;
 use crate::tier::{Objects, Tiered};
 use crate::{
-    DeferredRows, Delta, ParkedMessages, Row, ScanCursor, Skip, StateMachine, Wake, WindowStats,
+    DeferredRows, Delta, LogPolicy, ParkedMessages, Row, ScanCursor, Skip, StateMachine, Wake,
+    WindowStats,
 };
 
 mod blocks;
@@ -253,6 +254,16 @@ impl StateMachine for Shard {
 
     fn now(&self) -> Millis {
         self.clock.now()
+    }
+
+    fn log_policy(&self) -> LogPolicy {
+        // Many buffers of delivery streams may be filling at once.
+        let bytes = if self.buffer.is_some() { 512 << 10 } else { 32 << 20 };
+        LogPolicy {
+            checkpoint_bytes_max: Some(bytes),
+            keeps_payloads_in_log: true,
+            ..LogPolicy::default()
+        }
     }
 
     fn level(&self) -> Level {

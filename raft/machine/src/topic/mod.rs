@@ -30,7 +30,8 @@ use crate::command::topic::{Configure, Done, TopicAnswer, TopicCommand, TopicOp,
 use crate::feature_level::Level;
 use crate::tier::{Objects, Tiered};
 use crate::{
-    DeferredRows, Delta, ParkedMessages, Row, ScanCursor, Skip, StateMachine, WindowStats,
+    DeferredRows, Delta, LogPolicy, ParkedMessages, Row, ScanCursor, Skip, StateMachine,
+    WindowStats,
 };
 
 mod log;
@@ -189,6 +190,10 @@ impl StateMachine for Topic {
 
     fn now(&self) -> Millis {
         self.clock.now()
+    }
+
+    fn log_policy(&self) -> LogPolicy {
+        LogPolicy { has_backlog: true, ..LogPolicy::default() }
     }
 
     fn level(&self) -> Level {

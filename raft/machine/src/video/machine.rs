@@ -17,8 +17,8 @@ use crate::command::video::{VideoCommand, VideoOp};
 use crate::feature_level::Level;
 use crate::tier::{Objects, Tiered};
 use crate::{
-    Chunk, DeferredRows, Delta, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip,
-    StateMachine, Stored, Wake, WindowStats, tables,
+    Chunk, DeferredRows, Delta, LogPolicy, MachineKind, ParkedMessages, Reply, Row, ScanCursor,
+    Skip, StateMachine, Stored, Wake, WindowStats, tables,
 };
 
 /// The estimated memory of a row, a summary or a receipt.
@@ -96,6 +96,11 @@ impl StateMachine for Video {
 
     fn now(&self) -> Millis {
         Millis(self.meta.now_ms)
+    }
+
+    fn log_policy(&self) -> LogPolicy {
+        // A node has many cameras, and each holds this much in memory.
+        LogPolicy { checkpoint_bytes_max: Some(768 << 10), is_bulk: true, ..LogPolicy::default() }
     }
 
     fn level(&self) -> Level {

@@ -128,7 +128,10 @@ impl Opening<'_> {
             checkpointer: deps.checkpointer.clone(),
             io: deps.env.io.clone(),
             installed: Installed::default(),
-            shard_log: (self.kind == MachineKind::Shard).then(|| log.wal().clone()),
+            payload_log: replica
+                .read(Machine::log_policy)
+                .keeps_payloads_in_log
+                .then(|| log.wal().clone()),
             front: deps.front,
             kind: self.kind,
             level: deps.env.level,

@@ -41,8 +41,8 @@ pub(super) struct StateMachine {
     pub(super) checkpointer: Checkpointer,
     pub(super) io: Io,
     pub(super) installed: Installed,
-    /// Set for a shard, whose records may stay in the log.
-    pub(super) shard_log: Option<GroupLog>,
+    /// Set if the payloads may stay in the log.
+    pub(super) payload_log: Option<GroupLog>,
     pub(super) front: u64,
     pub(super) kind: MachineKind,
     /// The highest level that this node knows.
@@ -88,12 +88,12 @@ impl StateMachine {
         Ok(without_newer(self.kind, batch, self.level))
     }
 
-    /// The entry as the log has it, if its records may stay there (`store/blobs/segments`).
+    /// The entry as the log has it, if its payloads may stay there (`store/blobs/segments`).
     fn source(&self, entry: &Entry, leads: bool) -> Option<LogEntry> {
         let EntryPayload::Normal(payload) = &entry.payload else {
             return None;
         };
-        let log = self.shard_log.as_ref()?;
+        let log = self.payload_log.as_ref()?;
         log.set_retention(if leads { Retention::Read } else { Retention::Kept });
         Some(LogEntry { index: LogIndex(entry.log_id.index), bytes: payload.entry(&entry.log_id)? })
     }

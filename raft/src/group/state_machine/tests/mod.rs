@@ -31,7 +31,7 @@ fn state_machine_on(rows: Arc<dyn Store>) -> StateMachine {
         replica: Arc::new(Replica::empty(MachineKind::Queue)),
         checkpointer: Checkpointer::start(&env, store),
         io: env.io.clone(),
-        shard_log: None,
+        payload_log: None,
         front: options.front,
         installed: Installed::default(),
         kind: MachineKind::Queue,

@@ -11,7 +11,7 @@ fn large(id: u64) -> Placed {
 #[test]
 fn replacements_go_where_they_fit() {
     let mut nodes = nodes("1 2 3! 4 5");
-    nodes[3].free = FreeSpace { bytes: GIB * 3 / 2, video_bytes: 0 };
+    nodes[3].free = FreeSpace { bytes: GIB * 3 / 2, bulk_bytes: 0 };
     let mut groups = [1, 2, 3, 4].map(large);
     groups[0].is_video = true;
     let planned = plan(&nodes, &groups, 3, FOUR);
