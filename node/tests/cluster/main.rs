@@ -29,5 +29,6 @@ mod metrics;
 mod parked;
 mod recovery;
 mod resources;
+mod retries;
 mod streams;
 mod tls;
