@@ -3,7 +3,7 @@
 use std::io::{BufRead, BufReader, Write};
 use std::process::Stdio;
 
-use harness::{Balancer, Cluster, Load};
+use harness::{Balancer, Cluster, FAILOVER, Load};
 
 use crate::tools::{run_script, venv};
 
@@ -23,7 +23,7 @@ fn each_put_counts_once_while_nodes_are_killed() {
     Load::Busy.reserve();
     let mut script = venv::script("custom_metrics.py");
     // Frequent checkpoints move blocks to files, and make a restarted node need a snapshot.
-    let mut cluster = Cluster::start_with(3, &["--checkpoint-bytes", "65536"]);
+    let mut cluster = Cluster::start_with(3, &[FAILOVER, ["--checkpoint-bytes", "65536"]].concat());
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let balancer = runtime.block_on(Balancer::start(cluster.spare_address(), cluster.addresses()));
     script.arg("failover").arg(balancer.endpoint());

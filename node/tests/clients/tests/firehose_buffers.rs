@@ -3,7 +3,7 @@
 use std::io::{BufRead, BufReader, Write};
 use std::process::Stdio;
 
-use harness::{Balancer, Cluster, Load, root};
+use harness::{Balancer, Cluster, FAILOVER, Load, root};
 
 use crate::tools::seaweed::Seaweed;
 use crate::tools::{run_script, venv};
@@ -28,7 +28,7 @@ fn each_record_is_in_one_object_while_servers_are_killed(store: &mut Seaweed) {
         "1",
         "--unlimited-shards",
     ];
-    let mut cluster = Cluster::start_with(3, &[&store.flags()[..], &flags].concat());
+    let mut cluster = Cluster::start_with(3, &[&store.flags()[..], &flags, &FAILOVER].concat());
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let balancer = runtime.block_on(Balancer::start(cluster.spare_address(), cluster.addresses()));
     script.arg(balancer.endpoint()).stdin(Stdio::piped()).stdout(Stdio::piped());

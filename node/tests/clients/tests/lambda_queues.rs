@@ -1,6 +1,6 @@
 //! Queue mappings and asynchronous invocations, and all mappings under failures.
 
-use harness::{Balancer, Cluster, Load, root};
+use harness::{Balancer, Cluster, FAILOVER, Load, root};
 
 use crate::lambda::script;
 use crate::tools::{pass_with_kills, run_script};
@@ -31,7 +31,8 @@ fn mappings_lose_nothing_and_keep_order_under_kills() {
     Load::Heavy.reserve();
     let mut script = script("lambda_failover.py");
     root::sign_in(&mut script);
-    let mut cluster = Cluster::start_enforcing(3, &["--unlimited-shards"]);
+    let mut cluster =
+        Cluster::start_enforcing(3, &[&FAILOVER[..], &["--unlimited-shards"]].concat());
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let balancer = runtime.block_on(Balancer::start(cluster.spare_address(), cluster.addresses()));
     script.arg(balancer.endpoint());

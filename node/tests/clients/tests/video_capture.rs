@@ -3,7 +3,7 @@
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Command, Stdio};
 
-use harness::{Cluster, Load, root};
+use harness::{Cluster, FAILOVER, Load, root};
 
 use crate::tools::{compiled, venv};
 
@@ -11,7 +11,7 @@ use crate::tools::{compiled, venv};
 fn persisted_fragments_are_read_once_after_kills() {
     let (checks, mut java) = (venv::script("video_capture.py"), compiled::video("Failover"));
     Load::Busy.reserve();
-    let mut cluster = Cluster::start_enforcing(3, &[]);
+    let mut cluster = Cluster::start_enforcing(3, &FAILOVER);
     serve(checks, &mut cluster);
     java.env("LD_LIBRARY_PATH", cluster.directory());
     serve(java, &mut cluster);

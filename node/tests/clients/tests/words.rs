@@ -6,7 +6,7 @@
 use std::io::{BufRead, BufReader};
 use std::process::Stdio;
 
-use harness::{Balancer, Cluster, Load};
+use harness::{Balancer, Cluster, FAILOVER, Load};
 
 use crate::tools::venv;
 
@@ -29,7 +29,7 @@ async fn survive(queue: &str, lines: usize) {
     Load::Busy.reserve();
     let lines = std::env::var(LINES).unwrap_or_else(|_| lines.to_string());
     let mut command = venv::script("words.py");
-    let mut cluster = Cluster::start(3);
+    let mut cluster = Cluster::start_with(3, &FAILOVER);
     let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
     command.args([balancer.endpoint(), "--queue", queue, "--lines", &lines]);
     let mut child = command.stdout(Stdio::piped()).spawn().expect("the installed Python runs");

@@ -14,7 +14,7 @@ use std::time::Duration;
 
 pub(crate) use calls::Queue;
 pub(crate) use checks::violations;
-use harness::{Balancer, Cluster, Load, client, client_within};
+use harness::{Balancer, Cluster, FAILOVER, Load, client, client_within};
 pub(crate) use history::History;
 use recorder::Recorder;
 use tokio::time::timeout;
@@ -37,7 +37,7 @@ pub(crate) const CALL_LIMIT: Duration = Duration::from_secs(10);
 #[tokio::test(flavor = "multi_thread")]
 async fn leaders_die_under_load() {
     Load::Heavy.reserve();
-    let mut cluster = Cluster::start(3);
+    let mut cluster = Cluster::start_with(3, &FAILOVER);
     let balancer = Balancer::losing(cluster.spare_address(), cluster.addresses(), LOSE_EVERY).await;
     let client = client_within(balancer.endpoint(), ATTEMPT_LIMIT, CALL_LIMIT);
     let queues = [

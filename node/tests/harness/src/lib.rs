@@ -31,7 +31,7 @@ pub use cluster::Cluster;
 pub use dev::Dev;
 pub use load::Load;
 pub use ports::Ports;
-pub use process::{INSECURE, Release, millrace_command};
+pub use process::{FAILOVER, INSECURE, Release, millrace_command};
 pub use raw::{Answer, raw, send_raw};
 pub use shared::SharedCluster;
 pub use tls_proxy::TlsProxy;
