@@ -6,13 +6,12 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use harness::traffic::{
+    ATTEMPT_LIMIT, CALL_LIMIT, History, Queue, Traffic, VISIBILITY, progress, violations,
+};
 use harness::{Balancer, Cluster, Load, Release, client_within, millrace_command, poll};
 use raft::feature_level::Level;
 use serde_json::Value;
-
-use crate::failover::{
-    ATTEMPT_LIMIT, CALL_LIMIT, History, Queue, Traffic, VISIBILITY, progress, violations,
-};
 
 /// How long levels may take to be everywhere.
 const LEVEL_LIMIT: Duration = Duration::from_secs(60);

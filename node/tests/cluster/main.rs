@@ -7,7 +7,6 @@
 #![allow(clippy::unwrap_used, reason = "a panic is how a test reports")]
 
 mod access_commands;
-mod backlog;
 mod bench;
 mod clocks;
 mod command_line;
@@ -15,18 +14,15 @@ mod conformance;
 mod container;
 mod dead_letters;
 mod dev;
-mod elastic;
 mod endpoints;
 mod events;
 mod failover;
 mod front;
-mod growth;
-mod in_flight;
 mod kms;
 mod levels;
-mod living;
 mod metrics;
 mod parked;
+mod partitions;
 mod recovery;
 mod resources;
 mod retries;

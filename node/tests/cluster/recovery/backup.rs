@@ -5,10 +5,10 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
 use aws_sdk_sqs::types::QueueAttributeName;
+use harness::calls::{LIMIT, kinesis, sns, try_sns};
 use harness::{Cluster, client, millrace_command, poll};
 use serde_json::json;
 
-use super::calls::{LIMIT, kinesis, sns, try_sns};
 use super::{create, delete, receive, receive_count, receive_exactly, send_each};
 
 const TOPIC: &str = "TopicArn=arn:aws:sns:us-east-1:000000000000:news";

@@ -5,11 +5,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use base64::prelude::{BASE64_STANDARD, Engine};
+use harness::calls::{LIMIT, kinesis, sns};
 use harness::streams::{STREAM, create_stream};
 use harness::{Cluster, client, millrace_command, poll};
 use serde_json::json;
 
-use super::calls::{LIMIT, kinesis, sns};
 use super::{create, receive_exactly, send_each};
 
 const FLAG: &str = "--master-key-file";

@@ -22,9 +22,7 @@
 pub(crate) mod addresses;
 mod backup;
 mod behind;
-mod bit_rot;
 mod blackout;
-mod calls;
 mod disk;
 mod master_key;
 mod membership;

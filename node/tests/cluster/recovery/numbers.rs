@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::net::SocketAddr;
 
 use aws_sdk_sqs::Client;
+use harness::calls::{LIMIT, kinesis, sns, try_kinesis};
 use harness::{Cluster, client, poll};
 use serde_json::{Value, json};
 
-use super::calls::{LIMIT, kinesis, sns, try_kinesis};
 use super::unsafe_recover::{group, recover_all, recover_catalog, replicas};
 use super::{create, delete, receive};
 

@@ -1,9 +1,8 @@
 //! A node that was paused while resources were deleted and created again.
 
+use harness::calls::{LIMIT, kinesis, sns, try_kinesis, try_sns};
 use harness::{Cluster, poll};
 use serde_json::json;
-
-use super::calls::{LIMIT, kinesis, sns, try_kinesis, try_sns};
 
 const TOPIC: &str = "TopicArn=arn:aws:sns:us-east-1:000000000000:news";
 

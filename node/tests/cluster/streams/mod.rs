@@ -1,8 +1,5 @@
-//! Kinesis streams: the largest record, shards that split and merge by themselves, and retention.
+//! Kinesis streams: the largest record, retention, and records that stay in the log.
 
-mod catch_up;
 mod large;
-mod on_demand;
-mod resharding;
 mod retention;
 mod written_once;

@@ -1,12 +1,13 @@
-//! Clusters of real processes, for the tests in `node/tests` and `node/tests/clients`.
+//! Clusters of real processes, for the tests in `node/tests`.
 //!
 //! [`Cluster`] starts, kills and restarts nodes. [`Balancer`] stands in front of them as a load
-//! balancer would. [`client()`] makes SDK clients, and [`raw()`] sends what no SDK would. Nothing
-//! here knows what a test wants to show.
+//! balancer would. [`client()`] makes SDK clients, and [`raw()`] sends what no SDK would. [`traffic`]
+//! keeps a queue busy and checks what its clients saw.
 
 #![allow(clippy::unwrap_used, reason = "a panic is how a test reports")]
 
 mod balancer;
+pub mod calls;
 mod certificates;
 mod client;
 mod cluster;
@@ -23,6 +24,7 @@ mod status;
 pub mod streams;
 mod target;
 mod tls_proxy;
+pub mod traffic;
 
 pub use balancer::Balancer;
 pub use certificates::{Authority, certs, run};

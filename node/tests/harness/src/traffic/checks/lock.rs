@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::History;
-use crate::failover::history::Delivery;
+use crate::traffic::history::Delivery;
 
 pub(super) fn check(history: &History) -> Vec<String> {
     let mut deletes: BTreeMap<&str, Vec<Duration>> = BTreeMap::new();

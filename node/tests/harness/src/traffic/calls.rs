@@ -12,15 +12,15 @@ use super::recorder::Recorder;
 
 /// A queue under test.
 #[derive(Clone)]
-pub(crate) struct Queue {
-    pub(crate) name: &'static str,
-    pub(crate) url: String,
-    pub(crate) visibility: Duration,
+pub struct Queue {
+    pub name: &'static str,
+    pub url: String,
+    pub visibility: Duration,
 }
 
 impl Queue {
     /// Creates it; FIFO if its name says so.
-    pub(crate) async fn create(client: &Client, name: &'static str, visibility: Duration) -> Self {
+    pub async fn create(client: &Client, name: &'static str, visibility: Duration) -> Self {
         let mut call = client
             .create_queue()
             .queue_name(name)
@@ -40,7 +40,7 @@ impl Queue {
 }
 
 /// Sends one message; the group counts on FIFO queues only.
-pub(crate) async fn send(
+pub async fn send(
     client: &Client,
     queue: &Queue,
     recorder: &Recorder,
@@ -58,7 +58,7 @@ pub(crate) async fn send(
 }
 
 /// Receives once and deletes what came, one by one or as a batch.
-pub(crate) async fn receive_once(client: &Client, queue: &Queue, recorder: &Recorder, call: usize) {
+pub(super) async fn receive_once(client: &Client, queue: &Queue, recorder: &Recorder, call: usize) {
     let began = recorder.now();
     let receive = client
         .receive_message()
@@ -110,7 +110,7 @@ async fn delete_batch(client: &Client, queue: &Queue, recorder: &Recorder, messa
 }
 
 /// Whether every acknowledged message has come and the queue says that it has none.
-pub(crate) async fn is_empty(
+pub(super) async fn is_empty(
     client: &Client,
     queue: &Queue,
     recorder: &Recorder,
@@ -137,7 +137,7 @@ pub(crate) async fn is_empty(
 }
 
 /// Bodies that were acknowledged and not received.
-pub(crate) fn missing(history: &History) -> Vec<String> {
+pub(super) fn missing(history: &History) -> Vec<String> {
     let received: BTreeSet<&str> = history.deliveries.iter().map(|d| d.body.as_str()).collect();
     let sends = history.sends.iter().filter(|send| send.acknowledged.is_some());
     sends.map(|send| send.body.clone()).filter(|body| !received.contains(body.as_str())).collect()

@@ -3,11 +3,12 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use harness::{Answer, poll, raw};
 use serde_json::Value;
 
+use crate::{Answer, poll, raw};
+
 /// How long a group may take to get a leader.
-pub(super) const LIMIT: Duration = Duration::from_secs(90);
+pub const LIMIT: Duration = Duration::from_secs(90);
 
 fn post(node: SocketAddr, headers: &[(&str, &str)], body: &str) -> Answer {
     let answer = || raw(node, "POST", "/", headers, body.as_bytes()).ok();
@@ -15,26 +16,26 @@ fn post(node: SocketAddr, headers: &[(&str, &str)], body: &str) -> Answer {
 }
 
 /// The answer to a call of Kinesis, whatever its status.
-pub(super) fn try_kinesis(node: SocketAddr, operation: &str, input: &Value) -> Answer {
+pub fn try_kinesis(node: SocketAddr, operation: &str, input: &Value) -> Answer {
     let target = format!("Kinesis_20131202.{operation}");
     let headers = [("content-type", "application/x-amz-json-1.1"), ("x-amz-target", &target)];
     post(node, &headers, &input.to_string())
 }
 
 /// The answer to a call of SNS, whatever its status. `form` needs no escapes.
-pub(super) fn try_sns(node: SocketAddr, operation: &str, form: &str) -> Answer {
+pub fn try_sns(node: SocketAddr, operation: &str, form: &str) -> Answer {
     let headers =
         [("content-type", "application/x-www-form-urlencoded"), ("accept", "application/json")];
     post(node, &headers, &format!("Action={operation}&Version=2010-03-31&{form}"))
 }
 
 /// The output of a call of Kinesis that must succeed.
-pub(super) fn kinesis(node: SocketAddr, operation: &str, input: &Value) -> Value {
+pub fn kinesis(node: SocketAddr, operation: &str, input: &Value) -> Value {
     output(&try_kinesis(node, operation, input))
 }
 
 /// The output of a call of SNS that must succeed.
-pub(super) fn sns(node: SocketAddr, operation: &str, form: &str) -> Value {
+pub fn sns(node: SocketAddr, operation: &str, form: &str) -> Value {
     let mut reply = output(&try_sns(node, operation, form));
     reply[format!("{operation}Response")][format!("{operation}Result")].take()
 }

@@ -8,53 +8,53 @@ use std::time::Duration;
 
 /// One call of SendMessage, the SDK's own retries included.
 #[derive(Clone, Debug)]
-pub(crate) struct Send {
+pub struct Send {
     /// Unique over the whole test, so that only the cluster or the SDK can double it.
-    pub(crate) body: String,
+    pub body: String,
     /// FIFO only.
-    pub(crate) group: Option<String>,
+    pub group: Option<String>,
     /// Absent if the call failed after all retries: then the message may exist or not.
-    pub(crate) acknowledged: Option<Acknowledged>,
+    pub acknowledged: Option<Acknowledged>,
 }
 
 /// What the cluster answered to a send.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Acknowledged {
-    pub(crate) message_id: String,
+pub struct Acknowledged {
+    pub message_id: String,
     /// FIFO only.
-    pub(crate) sequence: Option<u128>,
+    pub sequence: Option<u128>,
 }
 
 /// One message in the reply of one call of ReceiveMessage.
 #[derive(Clone, Debug)]
-pub(crate) struct Delivery {
-    pub(crate) body: String,
-    pub(crate) message_id: String,
+pub struct Delivery {
+    pub body: String,
+    pub message_id: String,
     /// Which call; deliveries of one call have the same.
-    pub(crate) call: usize,
-    pub(crate) began: Duration,
-    pub(crate) ended: Duration,
+    pub call: usize,
+    pub began: Duration,
+    pub ended: Duration,
     /// FIFO only.
-    pub(crate) group: Option<String>,
+    pub group: Option<String>,
 }
 
 /// One message that was deleted with success, or that a client tried to delete in vain.
 #[derive(Clone, Debug)]
-pub(crate) struct Delete {
-    pub(crate) message_id: String,
-    pub(crate) began: Duration,
+pub struct Delete {
+    pub message_id: String,
+    pub began: Duration,
     /// Absent if the call failed after all retries.
-    pub(crate) acknowledged: Option<Duration>,
+    pub acknowledged: Option<Duration>,
 }
 
 /// All that happened to one queue.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct History {
+pub struct History {
     /// For each group in the order in which its producer made the calls, one after the other.
-    pub(crate) sends: Vec<Send>,
+    pub sends: Vec<Send>,
     /// In the order in which the replies came; within a reply in its order.
-    pub(crate) deliveries: Vec<Delivery>,
-    pub(crate) deletes: Vec<Delete>,
+    pub deliveries: Vec<Delivery>,
+    pub deletes: Vec<Delete>,
     /// The visibility timeout of the queue.
-    pub(crate) visibility: Duration,
+    pub visibility: Duration,
 }

@@ -1,5 +1,12 @@
 //! Producers and consumers of one queue, as applications write them: they retry by their SDK only,
 //! and go on with the next message when a call fails for good.
+//!
+//! Everything they see is recorded and checked afterwards. `checks` holds the rules.
+
+mod calls;
+mod checks;
+mod history;
+mod recorder;
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -7,13 +14,21 @@ use std::time::{Duration, Instant};
 
 use aws_sdk_sqs::Client;
 use tokio::task::JoinSet;
-use tokio::time::{MissedTickBehavior, interval};
+use tokio::time::{MissedTickBehavior, interval, timeout};
 use tokio_util::sync::CancellationToken;
 
-use super::calls::{self, Queue};
-use super::history::History;
-use super::recorder::Recorder;
+pub use self::calls::{Queue, send};
+pub use self::checks::violations;
+pub use self::history::History;
+pub use self::recorder::Recorder;
 
+/// Longer than a client's call, so that a reply never arrives after its messages' timeout.
+pub const VISIBILITY: Duration = Duration::from_secs(12);
+pub const ATTEMPT_LIMIT: Duration = Duration::from_secs(4);
+pub const CALL_LIMIT: Duration = Duration::from_secs(10);
+/// Sends that each queue must acknowledge between two events.
+const PROGRESS: usize = 60;
+const PROGRESS_LIMIT: Duration = Duration::from_secs(60);
 const PRODUCERS: usize = 4;
 const CONSUMERS: usize = 3;
 const GROUPS_PER_PRODUCER: usize = 5;
@@ -24,9 +39,9 @@ const DRAIN_LIMIT: Duration = Duration::from_secs(90);
 const LOOK_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Running producers and consumers.
-pub(crate) struct Traffic {
-    pub(crate) name: &'static str,
-    pub(crate) recorder: Arc<Recorder>,
+pub struct Traffic {
+    pub name: &'static str,
+    pub recorder: Arc<Recorder>,
     producers: JoinSet<()>,
     consumers: JoinSet<()>,
     stop_sending: CancellationToken,
@@ -37,7 +52,7 @@ pub(crate) struct Traffic {
 
 impl Traffic {
     /// Starts them.
-    pub(crate) fn start(client: &Client, queue: &Queue) -> Self {
+    pub fn start(client: &Client, queue: &Queue) -> Self {
         let mut traffic = Self {
             name: queue.name,
             recorder: Arc::new(Recorder::new(queue.visibility)),
@@ -73,7 +88,7 @@ impl Traffic {
     }
 
     /// Stops the producers, lets the consumers empty the queue, and returns all that was seen.
-    pub(crate) async fn drain(mut self) -> History {
+    pub async fn drain(mut self) -> History {
         self.stop_sending.cancel();
         join(&mut self.producers).await;
         let emptied = await_empty(&self.client, &self.queue, &self.recorder).await;
@@ -91,6 +106,17 @@ impl Traffic {
             return history;
         }
         self.recorder.history()
+    }
+}
+
+/// Waits until every queue has acknowledged some more sends.
+pub async fn progress(traffic: &[Traffic]) {
+    let goals: Vec<usize> =
+        traffic.iter().map(|one| one.recorder.acknowledged() + PROGRESS).collect();
+    for (one, more) in traffic.iter().zip(goals) {
+        timeout(PROGRESS_LIMIT, one.recorder.acknowledges(more))
+            .await
+            .unwrap_or_else(|_| panic!("{} takes no messages", one.name));
     }
 }
 
@@ -133,7 +159,7 @@ async fn consume(
 }
 
 /// Receives and deletes with one consumer until nothing is left.
-pub(crate) async fn receive_all(client: &Client, queue: &Queue, recorder: Recorder) -> History {
+pub async fn receive_all(client: &Client, queue: &Queue, recorder: Recorder) -> History {
     let mut empty = Err("never looked".to_owned());
     let began = Instant::now();
     let mut call = 0;

@@ -5,12 +5,11 @@ use std::time::{Duration, Instant};
 
 use aws_sdk_sqs::Client;
 use futures::StreamExt;
-use harness::{Balancer, Cluster, Load, client_within, poll};
-use serde_json::Value;
-
-use crate::failover::{
+use harness::traffic::{
     ATTEMPT_LIMIT, CALL_LIMIT, Queue, Traffic, VISIBILITY, progress, violations,
 };
+use harness::{Balancer, Cluster, Load, client_within, poll};
+use serde_json::Value;
 
 /// How long replicas and leaders may take to be placed evenly.
 const EVEN_LIMIT: Duration = Duration::from_secs(120);

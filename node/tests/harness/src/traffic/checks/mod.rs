@@ -16,7 +16,7 @@ mod timeout;
 use super::history::History;
 
 /// Every violation of any rule, as sentences for a person.
-pub(crate) fn violations(history: &History) -> Vec<String> {
+pub fn violations(history: &History) -> Vec<String> {
     let rules = [
         lost::check,
         doubled::check,

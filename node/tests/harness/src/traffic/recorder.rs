@@ -10,7 +10,7 @@ use tokio::sync::watch;
 use super::history::{Delete, Delivery, History, Send};
 
 /// Collects the history of one queue from many clients.
-pub(crate) struct Recorder {
+pub struct Recorder {
     start: Instant,
     history: Mutex<History>,
     acknowledged: watch::Sender<usize>,
@@ -18,25 +18,25 @@ pub(crate) struct Recorder {
 
 impl Recorder {
     /// An empty history of a queue with this visibility timeout.
-    pub(crate) fn new(visibility: Duration) -> Self {
+    pub fn new(visibility: Duration) -> Self {
         let history = Mutex::new(History { visibility, ..History::default() });
         Self { start: Instant::now(), history, acknowledged: watch::Sender::new(0) }
     }
 
     /// The time on the history's clock.
-    pub(crate) fn now(&self) -> Duration {
+    pub(super) fn now(&self) -> Duration {
         self.start.elapsed()
     }
 
     /// A send has ended.
-    pub(crate) fn sent(&self, send: Send) {
+    pub(super) fn sent(&self, send: Send) {
         let counts = usize::from(send.acknowledged.is_some());
         self.history.lock().sends.push(send);
         self.acknowledged.send_modify(|n| *n += counts);
     }
 
     /// The call of that number, begun then, has just received these messages.
-    pub(crate) fn received(&self, call: usize, began: Duration, messages: &[Message]) {
+    pub(super) fn received(&self, call: usize, began: Duration, messages: &[Message]) {
         let mut history = self.history.lock();
         let ended = self.now();
         let text = |field: Option<&str>| field.unwrap_or("(absent)").to_owned();
@@ -51,7 +51,7 @@ impl Recorder {
     }
 
     /// A delete that began then has just ended.
-    pub(crate) fn deleted(&self, message_id: &str, began: Duration, success: bool) {
+    pub(super) fn deleted(&self, message_id: &str, began: Duration, success: bool) {
         let acknowledged = success.then(|| self.now());
         self.history.lock().deletes.push(Delete {
             message_id: message_id.to_owned(),
@@ -61,19 +61,19 @@ impl Recorder {
     }
 
     /// How many sends were acknowledged so far.
-    pub(crate) fn acknowledged(&self) -> usize {
+    pub fn acknowledged(&self) -> usize {
         *self.acknowledged.borrow()
     }
 
     /// Waits until so many sends were acknowledged.
-    pub(crate) async fn acknowledges(&self, count: usize) {
+    pub(super) async fn acknowledges(&self, count: usize) {
         let mut changes = self.acknowledged.subscribe();
         // The sender is ours, so it cannot be gone.
         let _ = changes.wait_for(|n| *n >= count).await;
     }
 
     /// What was seen so far.
-    pub(crate) fn history(&self) -> History {
+    pub fn history(&self) -> History {
         self.history.lock().clone()
     }
 }

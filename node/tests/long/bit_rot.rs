@@ -5,11 +5,10 @@ use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::Path;
 
 use base64::prelude::{BASE64_STANDARD, Engine};
+use harness::calls::{LIMIT, kinesis};
 use harness::streams::{STREAM, create_stream};
 use harness::{Cluster, poll};
 use serde_json::json;
-
-use super::calls::{LIMIT, kinesis};
 
 const REPAIRED: &str = "millrace_payloads_repaired_total";
 const SCRUB_RATE: &str = "--scrub-bytes-per-second";
