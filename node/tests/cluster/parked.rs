@@ -6,10 +6,10 @@ use std::time::Duration;
 use aws_sdk_sqs::Client;
 use aws_sdk_sqs::types::QueueAttributeName;
 use futures::{StreamExt, stream};
-use harness::{Cluster, Load, client, poll};
+use harness::{Cluster, FAILOVER, Load, client, poll};
 use serde_json::Value;
 
-const FLAGS: [&str; 2] = ["--park-after-seconds", "1"];
+const FLAGS: [&str; 3] = ["--park-after-seconds=1", FAILOVER[0], FAILOVER[1]];
 /// How long groups may take to be parked.
 const PARK_LIMIT: Duration = Duration::from_secs(60);
 

@@ -1,6 +1,6 @@
 //! The map of an account: `GetOverview`.
 
-use harness::{Cluster, Load, root};
+use harness::{Cluster, FAILOVER, Load, root};
 
 use crate::tools::seaweed::Seaweed;
 use crate::tools::{run_script, venv};
@@ -13,6 +13,8 @@ fn the_map_shows_all_kinds_and_wakes_nothing() {
         "--service-metrics=true",
         "--private-endpoints",
         "--park-after-seconds=1",
+        FAILOVER[0],
+        FAILOVER[1],
         "--partitions=2",
         // Nothing listens there.
         "--scaling-template=hook=webhook:http://127.0.0.1:1/SECRET",

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use harness::{Cluster, Load, root};
+use harness::{Cluster, FAILOVER, Load, root};
 
 use crate::tools::{run_script, venv};
 
@@ -11,7 +11,7 @@ fn queues_are_read_and_diagnosed_without_a_change() {
     let scripts = [(); 3].map(|()| venv::script("peek_queues.py"));
     let phases = ["--but=apart", "--only=apart_kill", "--only=apart_restarted"];
     Load::Busy.reserve();
-    let flags = ["--partitions", "3", "--park-after-seconds", "1"];
+    let flags = ["--partitions", "3", "--park-after-seconds", "1", FAILOVER[0], FAILOVER[1]];
     let mut cluster = Cluster::start_enforcing(3, &flags);
     let nodes = [0, 1, 2];
     let pids = nodes.map(|node| cluster.pid(node).to_string()).join(" ");

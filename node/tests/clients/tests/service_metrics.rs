@@ -1,6 +1,6 @@
 //! The metrics that services publish to CloudWatch, with boto3.
 
-use harness::{Cluster, Load};
+use harness::{Cluster, FAILOVER, Load};
 
 use crate::tools::seaweed::Seaweed;
 use crate::tools::{run_script, venv};
@@ -17,7 +17,16 @@ fn services_publish_the_metrics_of_aws() {
 
 #[test]
 fn parked_queues_report_their_backlog_after_their_reporter_is_killed() {
-    let flags = ["--service-metrics", "true", "--partitions", "3", "--park-after-seconds", "1"];
+    let flags = [
+        "--service-metrics",
+        "true",
+        "--partitions",
+        "3",
+        "--park-after-seconds",
+        "1",
+        FAILOVER[0],
+        FAILOVER[1],
+    ];
     let mut cluster = Cluster::start_with(3, &flags);
     let run = |cluster: &Cluster, part, node| {
         let mut script = venv::script("parked_gauges.py");

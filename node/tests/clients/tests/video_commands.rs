@@ -1,6 +1,6 @@
 //! `millrace video`, with files and pipes from ffmpeg, and MediaMTX as an RTSP camera.
 
-use harness::{Cluster, Load, millrace_command, root};
+use harness::{Cluster, FAILOVER, Load, millrace_command, root};
 
 use crate::tools::{conda_program, pass_with_kills, venv};
 
@@ -9,7 +9,8 @@ fn files_pipes_and_cameras_are_recorded_through_failures() {
     Load::Busy.reserve();
     let mut script = venv::script("video_commands.py");
     script.env("MEDIAMTX", conda_program("mediamtx", "1.17.1", "mediamtx"));
-    let mut cluster = Cluster::start_enforcing(3, &["--park-after-seconds=1"]);
+    let mut cluster =
+        Cluster::start_enforcing(3, &[&FAILOVER[..], &["--park-after-seconds=1"]].concat());
     root::sign_in(&mut script)
         .env("MILLRACE_BINARY", millrace_command().get_program())
         .env("CAMERA_ADDRESS", cluster.spare_address().to_string())

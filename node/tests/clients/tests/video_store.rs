@@ -1,6 +1,6 @@
 //! The storage of video fragments, under a KMS key and while nodes are killed.
 
-use harness::{Cluster, Load, root};
+use harness::{Cluster, FAILOVER, Load, root};
 
 use crate::tools::{pass_with_kills, venv};
 
@@ -8,7 +8,8 @@ use crate::tools::{pass_with_kills, venv};
 fn fragments_are_stored_once_and_in_order() {
     let mut script = venv::script("video_store.py");
     Load::Busy.reserve();
-    let mut cluster = Cluster::start_enforcing(3, &["--park-after-seconds=1"]);
+    let mut cluster =
+        Cluster::start_enforcing(3, &[&FAILOVER[..], &["--park-after-seconds=1"]].concat());
     root::sign_in(&mut script).args(cluster.endpoints());
     pass_with_kills(script, &mut cluster);
 }

@@ -35,7 +35,7 @@ fn without_settings(program: impl AsRef<OsStr>) -> Command {
 }
 
 /// The election timeouts of production, for tests whose subject is failover. Other nodes wait for
-/// three seconds.
+/// three seconds. Tests that park at once need these too: a group cannot wake during its old lease.
 pub const FAILOVER: [&str; 2] = ["--election-min-ms=300", "--election-max-ms=600"];
 
 /// Which version of Millrace a node runs.
