@@ -55,7 +55,7 @@ struct Closed {
     id: GroupId,
     /// How it is opened; none if it stays parked.
     lane: Option<Lane>,
-    /// Whether this node is its preferred leader.
+    /// Whether this node campaigns at once: it is the preferred leader of a new or parked group.
     leads: bool,
 }
 
@@ -79,7 +79,7 @@ impl Placement {
                 continue;
             };
             if self.may_open(id) {
-                if leads && self.groups.is_parked(id) {
+                if leads {
                     self.to_lead.insert(id);
                 }
                 self.placed.entry(lane).or_default().push_back(id);
@@ -97,7 +97,8 @@ impl Placement {
         is_closed.then(|| Closed {
             id,
             lane: (!self.stays_parked(catalog, record)).then(|| Lane::of(record, me, is_kept)),
-            leads: record.replicas.first() == Some(&me.0),
+            leads: record.replicas.first() == Some(&me.0)
+                && (self.groups.is_parked(id) || self.is_new(record)),
         })
     }
 

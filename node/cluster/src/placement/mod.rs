@@ -68,7 +68,7 @@ pub(crate) struct Placement {
     placed: BTreeMap<Lane, VecDeque<GroupId>>,
     opening: JoinSet<(GroupId, Result<(), OpenError>)>,
     under_way: BTreeSet<(Lane, GroupId)>,
-    /// Parked groups that have work to do and prefer this node as leader.
+    /// New or parked groups that have work to do and prefer this node as leader.
     to_lead: BTreeSet<GroupId>,
     /// Replicas whose group was deleted or has moved away.
     to_remove: BTreeSet<(RemovalReason, GroupId)>,

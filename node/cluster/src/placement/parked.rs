@@ -38,15 +38,19 @@ fn is_closing(catalog: &Catalog, group: &GroupRecord) -> bool {
 }
 
 impl Placement {
-    /// Whether a group that is placed here stays closed. One that is new here has never been used.
+    /// Whether a group that is placed here stays closed.
     pub(super) fn stays_parked(&self, catalog: &Catalog, record: &GroupRecord) -> bool {
         let id = GroupId(record.group_id);
-        let is_new = || {
-            let is_founder = record.is_initial_member(self.groups.me().0);
-            let is_used = self.left.contains(&id) || self.used.contains(&id);
-            is_founder && !is_used && self.groups.quarantine_of(id).is_none()
-        };
-        !has_work(catalog, record) && (self.groups.is_parked(id) || self.is_current && is_new())
+        !has_work(catalog, record)
+            && (self.groups.is_parked(id) || self.is_current && self.is_new(record))
+    }
+
+    /// Whether this node is an initial member of a group, and has never opened its replica.
+    pub(super) fn is_new(&self, record: &GroupRecord) -> bool {
+        let id = GroupId(record.group_id);
+        let is_founder = record.is_initial_member(self.groups.me().0);
+        let is_used = self.left.contains(&id) || self.used.contains(&id);
+        is_founder && !is_used && self.groups.quarantine_of(id).is_none()
     }
 
     /// Handles a request to wake or park a replica.
