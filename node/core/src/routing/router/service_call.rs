@@ -16,6 +16,9 @@ use super::{Command, RETRY, Router};
 use crate::routing::catalog::Partition;
 use crate::routing::local::Callee;
 
+/// How long a deposed leader has to answer. It may give back a call that it has not started.
+const DEPOSED_WAIT: Duration = Duration::from_secs(1);
+
 /// Why a call to a service has no answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ServiceCallError {
@@ -54,11 +57,15 @@ impl Router {
         let (begun, mut hint) = (Instant::now(), None);
         for attempt in (0_u32..).take_while(|_| begun.elapsed() < self.timeout) {
             if let Some(node) = self.target(&route, hint, attempt as usize) {
+                let deposed = async {
+                    self.leader_changed_from(group, node).await;
+                    tokio::time::sleep(DEPOSED_WAIT).await;
+                };
                 let reply = tokio::select! {
                     // Prefer a reply that has arrived, even if the leader changed meanwhile.
                     biased;
                     reply = self.call_node(node, group, call.clone(), timeout) => reply?,
-                    () = self.leader_changed_from(group, node) => return Err(ServiceCallError::Lost),
+                    () = deposed => return Err(ServiceCallError::Lost),
                 };
                 if let Some(message) = reply.message {
                     if self.groups.get(group).is_none() {
