@@ -7,7 +7,6 @@ use std::time::{Duration, Instant};
 use harness::{Dev, Load, Ports, client, millrace_command};
 
 use crate::front::https::Http2;
-use crate::recovery::addresses::rounds;
 use crate::recovery::{create, receive_exactly, send_each};
 
 /// A start that takes this long shows that the machine is overloaded.
@@ -73,17 +72,18 @@ async fn start_and_stop() -> (String, bool) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_data_comes_up_on_any_port() {
+    const LAST_ROUND: u16 = 3;
     let blocks = [Ports::reserve().unwrap(), Ports::reserve().unwrap()];
     let directory = tempfile::tempdir().unwrap();
     let mut sent = BTreeMap::new();
-    for round in 0..rounds() + 1 {
+    for round in 0..=LAST_ROUND {
         // To and fro, and in between to where another port of the same node was.
         let port = blocks[usize::from(round % 2)].address(round / 2 % 3).port();
         let (dev, _) = Dev::start(directory.path(), port, &[]);
         let client = client(&format!("http://127.0.0.1:{port}"));
         let url = create(&client, "kept", 30).await;
         sent.append(&mut send_each(&client, &url, std::iter::once(format!("round {round}"))).await);
-        if round == rounds() {
+        if round == LAST_ROUND {
             receive_exactly(&client, &url, &sent).await;
         }
         dev.stop();

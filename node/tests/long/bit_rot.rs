@@ -1,4 +1,4 @@
-//! Flipped bits in the payload files of all nodes. `MILLRACE_TEST_FULL=1` uses 256 blocks.
+//! Flipped bits in the payload files of all nodes.
 
 use std::fs::{self, File, OpenOptions};
 use std::os::unix::fs::{FileExt, MetadataExt};
@@ -16,31 +16,42 @@ const NODES: [usize; 3] = [0, 1, 2];
 /// A record fills a block.
 const RECORD_BYTES: u64 = 540_000;
 
+/// Where the blocks of a shard lie.
+#[derive(Clone, Copy, PartialEq)]
+enum Storage {
+    PayloadFiles,
+    EncryptedFiles,
+    /// From 4 MiB on, plain blocks stay in the log's segments.
+    Segments,
+}
+
 #[test]
 fn flipped_bits_on_all_nodes_are_repaired() {
-    survive_flipped_bits(false);
+    survive_flipped_bits(Storage::PayloadFiles, 6, 2);
 }
 
 #[test]
 fn flipped_bits_on_all_encrypted_nodes_are_repaired() {
-    survive_flipped_bits(true);
+    survive_flipped_bits(Storage::EncryptedFiles, 18, 6);
 }
 
-fn survive_flipped_bits(is_encrypted: bool) {
-    let is_full = std::env::var_os("MILLRACE_TEST_FULL").is_some();
-    let (records, flips) = if is_full { (256, 30) } else { (6, 2) };
-    // From 4 MiB on, plain blocks stay in the log's segments.
-    let in_segments = is_full && !is_encrypted;
-    let mut cluster = start(is_encrypted);
+#[test]
+fn flipped_bits_in_linked_segments_are_repaired() {
+    survive_flipped_bits(Storage::Segments, 64, 6);
+}
+
+fn survive_flipped_bits(storage: Storage, records: u64, flips: u64) {
+    let mut cluster = start(storage == Storage::EncryptedFiles);
     fill(&cluster, records);
     NODES.into_iter().for_each(|node| cluster.kill(node));
     for node in NODES {
         let files = open_all(&cluster.data(node).join("letters"));
         let total: u64 = files.iter().map(length).sum();
         for block in (0..flips).map(|flip| 3 * flip + node as u64) {
-            match in_segments {
-                true => flip_in_record(cluster.data(node), block),
-                false => flip(&files, (2 * block + 1) * total / (2 * records)),
+            if storage == Storage::Segments {
+                flip_in_record(cluster.data(node), block);
+            } else {
+                flip(&files, (2 * block + 1) * total / (2 * records));
             }
         }
         // A header, and a copy of a list.
@@ -51,7 +62,7 @@ fn survive_flipped_bits(is_encrypted: bool) {
     cluster.restart(&NODES);
     read_all(&cluster, records);
     await_parked(&cluster);
-    let by_reads = NODES.map(|node| metric(&cluster, node, REPAIRED));
+    let by_reads = NODES.map(|node| cluster.metric(node, REPAIRED));
     assert!(by_reads.iter().sum::<u64>() >= flips, "{by_reads:?}");
 
     for node in NODES {
@@ -61,18 +72,18 @@ fn survive_flipped_bits(is_encrypted: bool) {
     cluster.restart(&NODES);
     let by_scrubber = NODES.map(|node| {
         let is_done = || {
-            let has_passed = metric(&cluster, node, "millrace_scrub_passes_total") > 0;
-            has_passed && by_reads[node] + metric(&cluster, node, REPAIRED) >= flips + 2
+            let has_passed = cluster.metric(node, "millrace_scrub_passes_total") > 0;
+            has_passed && by_reads[node] + cluster.metric(node, REPAIRED) >= flips + 2
         };
         poll::until(LIMIT, "the scrubber's repairs", || is_done().then_some(())).unwrap();
-        metric(&cluster, node, REPAIRED)
+        cluster.metric(node, REPAIRED)
     });
     read_all(&cluster, records);
     for node in NODES {
         // No repair was lost in the restart, and none was left for the last read.
-        assert_eq!(by_reads[node] + metric(&cluster, node, REPAIRED), flips + 2);
-        assert_eq!(metric(&cluster, node, "millrace_payloads_unrepaired"), 0);
-        assert!(metric(&cluster, node, "millrace_scrubbed_bytes_total") > records * RECORD_BYTES);
+        assert_eq!(by_reads[node] + cluster.metric(node, REPAIRED), flips + 2);
+        assert_eq!(cluster.metric(node, "millrace_payloads_unrepaired"), 0);
+        assert!(cluster.metric(node, "millrace_scrubbed_bytes_total") > records * RECORD_BYTES);
         let log = cluster.log(node);
         assert!(!log.contains("quarantined") && !log.contains("checkpoint is lost"), "{log}");
     }
@@ -206,12 +217,6 @@ fn flip_in_record(data_dir: &Path, number: u64) {
 }
 
 fn await_parked(cluster: &Cluster) {
-    let is_parked = |node: &usize| metric(cluster, *node, "millrace_raft_groups_parked") > 0;
+    let is_parked = |node: &usize| cluster.metric(*node, "millrace_raft_groups_parked") > 0;
     poll::until(LIMIT, "a parked shard", || NODES.iter().all(is_parked).then_some(())).unwrap();
-}
-
-fn metric(cluster: &Cluster, node: usize, series: &str) -> u64 {
-    let (_, page) = cluster.admin_says(node, "/metrics");
-    let value = page.lines().find_map(|line| line.strip_prefix(series));
-    value.unwrap().trim().parse().unwrap()
 }

@@ -32,8 +32,7 @@ from identities import REGION, Caller, allow, unique
 admin = identities.root(sys.argv[2:])
 nodes = [admin.client("lambda", n, retries={"total_max_attempts": 1}, max_pool_connections=30) for n in range(3)]
 pool = concurrent.futures.ThreadPoolExecutor(40)
-# Up to 6 MiB. That size can stall a debug build on a busy machine until it loses an election.
-EVENT_BYTES = int(os.environ.get("LAMBDA_EVENT_BYTES", 600 << 10))
+EVENT_BYTES = 6 << 20
 # The errors of calls that a change of their coordinator interrupted.
 interrupted = []
 

@@ -1,7 +1,6 @@
 """Each option of a stream mapping, shown by its effect. The arguments are the cluster's endpoints.
 
 One function relays its events to this process, so each check writes its handler as a closure.
-LAMBDA_SLOW=1 adds the record age, whose lowest limit is 60 seconds.
 """
 
 import base64
@@ -355,6 +354,7 @@ def too_much_state_ends_a_window_early():
     equal(found, [([1_100_000], 0, False), ([], 1, True), ([1], 0, False)])
 
 
+@check
 def old_records_are_given_up():
     stream, failures = Stream(throws_on("bad")), Failures()
     stream.put("bad")
@@ -375,8 +375,6 @@ def passes(one):
         return False
 
 
-if os.environ.get("LAMBDA_SLOW"):
-    check(old_records_are_given_up)
 server = Server(("127.0.0.1", 0), Relay)
 threading.Thread(target=server.serve_forever, daemon=True).start()
 with Runner(admin), ThreadPoolExecutor(len(checks)) as pool:

@@ -3,7 +3,7 @@
 
     s3_faults.py URL
 
-With S3_HANG=1 it also waits for the node to give up on a silent store, which takes 30 seconds.
+It also waits for the node to give up on a silent store, which takes 30 seconds.
 """
 
 import http.server
@@ -92,8 +92,7 @@ def main(endpoint):
     url = s3.generate_presigned_url("put_object", {"Bucket": "bucket", "Key": "streamed"})
     answered(connections.request("PUT", url, body=slow_upload(), headers={"Content-Length": str(STREAMED_BYTES)}), 200)
     equal(s3.get_object(Bucket="bucket", Key="endless")["Body"].read(4), bytes(4), "the start of a terabyte")
-    if os.environ.get("S3_HANG"):
-        unavailable(s3.put_object, "hung", Body=b"data")
+    unavailable(s3.put_object, "hung", Body=b"data")
     is_over.set()
 
 

@@ -31,10 +31,9 @@ from identities import Caller
 from video_capture import block, fragment, header
 
 MIB = 1 << 20
-FULL = os.environ.get("MILLRACE_TEST_FULL") == "1"
-# The small run keeps CI short: ballast leaves the stream less room than it needs.
-DISK, TOTAL = (2048 * MIB, 10240 * MIB) if FULL else (256 * MIB, 48 * MIB)
-RECORD, BATCH = 12 << 10, 340 if FULL else 64
+# Ballast leaves the stream less room than it needs.
+DISK, TOTAL = 256 * MIB, 48 * MIB
+RECORD, BATCH = 12 << 10, 64
 MARKER = b"confidential"
 FILLER = base64.b64encode(MARKER + os.urandom(RECORD - 24)).decode()
 DIRECTORY, URLS, ADMINS = pathlib.Path(sys.argv[1]), sys.argv[2::2], sys.argv[3::2]
@@ -47,8 +46,10 @@ FLAGS = {
     "s3-credentials-file": DIRECTORY / "credentials",
     "master-key-file": DIRECTORY / "key",
     "firehose-interval-max-seconds": 1,
+    "tier-object-bytes": 2 * MIB,
+    "tier-cache-bytes": 8 * MIB,
+    "segment-bytes": 4 * MIB,
 }
-SMALL = {"tier-object-bytes": 2 * MIB, "tier-cache-bytes": 8 * MIB, "segment-bytes": 4 * MIB}
 
 store = boto3.client("s3", "us-east-1", endpoint_url=STORE, aws_access_key_id=KEY_ID, aws_secret_access_key=SECRET)
 firehose, kinesis, s3, sns, sqs = (
@@ -182,7 +183,7 @@ def a_stream_outgrows_the_disks(threads):
     """The local retention is a day, so only the lack of room causes uploads."""
     kinesis.create_stream(StreamName="long", ShardCount=1)
     quarter = -(-TOTAL // (4 * RECORD * BATCH))
-    for node in [] if FULL else nodes:
+    for node in nodes:
         node.fill_to(83)
     put(range(quarter))
     writing = threads.submit(put, range(quarter, 3 * quarter))
@@ -198,9 +199,8 @@ def a_stream_outgrows_the_disks(threads):
     count, sizes = 4 * quarter * BATCH, objects().values()
     say(f"wrote {count * RECORD // MIB} MiB; the bucket has {sum(sizes) // MIB} MiB in {len(sizes)} objects")
     first_half = threads.submit(replay, reading(), range(count // 2))
-    if FULL:
-        ask("start", "store")
-        restart_leader()
+    ask("start", "store")
+    restart_leader()
     rest = replay(first_half.result(), range(count // 2, count))
     assert not call("GetRecords", rest)["Records"]
     say(f"replayed {count} records in order")
@@ -334,7 +334,6 @@ def only_dead_objects_are_deleted(first):
 (DIRECTORY / "key").write_bytes(base64.b64encode(os.urandom(32)))
 store.create_bucket(Bucket="tier")
 nodes = [Node(URLS[n], ADMINS[n], new_disk(n)) for n in range(3)]
-FLAGS |= {} if FULL else SMALL
 start(range(3))
 with ThreadPoolExecutor() as threads:
     a_stream_outgrows_the_disks(threads)

@@ -1,4 +1,4 @@
-//! Tiered storage on small disks, with SeaweedFS. `MILLRACE_TEST_FULL=1` makes it the full run.
+//! Tiered storage on small disks, with SeaweedFS.
 
 use std::io::{BufRead, BufReader, Write};
 use std::process::Stdio;

@@ -6,12 +6,6 @@ use harness::{Cluster, FAILOVER, client};
 
 use super::{create, receive_exactly, send_each};
 
-/// Rounds with other ports; `MILLRACE_ADDRESS_ROUNDS` asks for more.
-pub(crate) fn rounds() -> u16 {
-    let asked = std::env::var("MILLRACE_ADDRESS_ROUNDS").ok();
-    asked.map_or(3, |rounds| rounds.parse().expect("a number of rounds"))
-}
-
 /// By how much ports move in a round. By three, a node finds itself where its neighbour was; by
 /// one, where another service of its own was.
 const SHIFTS: [u16; 7] = [3, 0, 12, 1, 6, 5, 9];
@@ -22,7 +16,7 @@ async fn three_servers_whose_ports_all_change_find_each_other() {
     let url = create(&client(&cluster.endpoint(0)), "moved", 30).await;
     let id = cluster.status(0)["cluster"].clone();
     let mut sent = BTreeMap::new();
-    for round in 0..rounds() {
+    for (round, shift) in SHIFTS.into_iter().enumerate() {
         for i in 0..3 {
             // In turn by a crash and in order.
             if round % 2 == 0 {
@@ -31,7 +25,7 @@ async fn three_servers_whose_ports_all_change_find_each_other() {
                 cluster.terminate(i);
             }
         }
-        cluster.move_ports(SHIFTS[usize::from(round) % SHIFTS.len()]);
+        cluster.move_ports(shift);
         cluster.restart(&[0, 1, 2]);
         for i in 0..3 {
             assert_eq!(cluster.status(i)["cluster"], id, "round {round}");

@@ -19,7 +19,7 @@
 //! - `verify`: `millrace cluster verify`
 //! - `unsafe_recover`: queues and a catalog whose majority is lost for good
 
-pub(crate) mod addresses;
+mod addresses;
 mod backup;
 mod behind;
 mod blackout;

@@ -5,7 +5,7 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use harness::streams::{STREAM, call, create_stream};
-use harness::{Cluster, Load, millrace_command, run};
+use harness::{Cluster, Load};
 use serde_json::{Value, json};
 
 /// The bytes of all files in and below a directory.
@@ -61,26 +61,4 @@ fn records_in_linked_segments_outlast_all_nodes() {
         }
         iterator = json!({"ShardIterator": read["NextShardIterator"]});
     }
-    drop(cluster);
-    if std::env::var_os("MILLRACE_TEST_FULL").is_some() {
-        measure();
-    }
-}
-
-/// Prints what three nodes write for a record of 1 KiB, with the default sizes.
-fn measure() {
-    let cluster = Cluster::start_with(3, &["--unlimited-shards"]);
-    let mut bench = millrace_command();
-    bench.args("bench kinesis-put --batch 500 --seconds 20 --output json --endpoint".split(' '));
-    let report: Value =
-        serde_json::from_str(&run(bench.arg(cluster.endpoint(0))).unwrap()).unwrap();
-    let written = |node| {
-        let io = fs::read_to_string(format!("/proc/{}/io", cluster.pid(node))).unwrap();
-        let bytes = io.lines().find_map(|line| line.strip_prefix("write_bytes: "));
-        bytes.unwrap().parse::<u64>().unwrap()
-    };
-    let records = report["messages"].as_u64().unwrap();
-    let each = (0..3).map(written).sum::<u64>() / records;
-    println!("{records} records in 20 s, {each} bytes written for each");
-    assert!((3_072..3_600).contains(&each));
 }

@@ -85,6 +85,14 @@ impl Cluster {
         (answer.status, answer.body)
     }
 
+    /// The value of a metric without labels on node `i`.
+    pub fn metric(&self, i: usize, name: &str) -> u64 {
+        let (_, page) = self.admin_says(i, "/metrics");
+        let value = page.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
+        let value = value.unwrap_or_else(|| panic!("node {} has no metric {name}", i + 1));
+        value.parse::<f64>().expect("a metric is a number") as u64
+    }
+
     /// From its next start on, node `i` runs this version.
     pub fn run_as(&mut self, i: usize, release: Release) {
         self.nodes[i].run_as(release);

@@ -12,25 +12,21 @@ const LIMIT: Duration = Duration::from_secs(120);
 #[test]
 fn a_follower_receives_only_what_it_missed() {
     Load::Busy.reserve();
-    let is_full = std::env::var_os("MILLRACE_TEST_FULL").is_some();
-    let (all_mib, missed_mib, checkpoints) = match is_full {
-        true => (2_048, 200, "--checkpoint-bytes=268435456"),
-        false => (24, 8, "--checkpoint-bytes=524288"),
-    };
-    let mut cluster = Cluster::start_with(3, &["--unlimited-shards", checkpoints]);
+    let (all_mib, missed_mib) = (24, 8);
+    let mut cluster = Cluster::start_with(3, &["--unlimited-shards", "--checkpoint-bytes=524288"]);
     create_stream(cluster.addresses()[0], 1);
     put(&cluster, all_mib - missed_mib);
     cluster.await_caught_up();
     let last = cluster.replica(2, STREAM).unwrap()["last"].as_u64().unwrap();
-    if !is_full {
-        // The small case has no slack for what is only in the follower's log.
-        cluster.await_checkpoint(2, STREAM, last - 1);
-    }
+    // The bound below has no slack for what is only in the follower's log.
+    cluster.await_checkpoint(2, STREAM, last - 1);
     cluster.kill(2);
     put(&cluster, missed_mib);
     (0..2).for_each(|node| cluster.await_purge(node, STREAM, last + 2));
 
-    let sent = |cluster: &Cluster| [0, 1].map(|node| sent_bytes(cluster, node));
+    let sent = |cluster: &Cluster| {
+        [0, 1].map(|node| cluster.metric(node, "millrace_snapshot_sent_bytes_total"))
+    };
     let (before, begun) = (sent(&cluster), Instant::now());
     cluster.restart(&[2]);
     cluster.await_purge(2, STREAM, last + 2);
@@ -93,11 +89,4 @@ fn put(cluster: &Cluster, mib: u64) {
         });
         stored.unwrap();
     }
-}
-
-fn sent_bytes(cluster: &Cluster, node: usize) -> u64 {
-    let (_, page) = cluster.admin_says(node, "/metrics");
-    let value =
-        page.lines().find_map(|line| line.strip_prefix("millrace_snapshot_sent_bytes_total "));
-    value.unwrap().parse().unwrap()
 }

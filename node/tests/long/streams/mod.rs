@@ -1,5 +1,6 @@
-//! Kinesis streams: followers that catch up, and shards that split and merge.
+//! Kinesis streams: followers that catch up, shards that split and merge, and bytes written.
 
 mod catch_up;
 mod on_demand;
 mod resharding;
+mod written_once;

@@ -1,5 +1,4 @@
-//! A stream doubles and halves while it takes records. `MILLRACE_TEST_FULL=1` uses hundreds of
-//! shards.
+//! A stream doubles and halves while it takes records.
 
 use std::net::SocketAddr;
 use std::thread;
@@ -12,10 +11,7 @@ use serde_json::{Value, json};
 #[test]
 fn a_stream_doubles_and_halves_without_a_failed_put() {
     Load::Busy.reserve();
-    let counts = match std::env::var_os("MILLRACE_TEST_FULL") {
-        Some(_) => &[400, 800, 400][..],
-        None => &[12, 24, 12, 9],
-    };
+    let counts = [100, 200, 100, 75];
     let mut cluster = Cluster::start_with(3, &["--unlimited-shards"]);
     let node = cluster.addresses()[0];
     create_stream(node, counts[0]);
@@ -56,7 +52,7 @@ fn scale(node: SocketAddr, count: usize) {
 }
 
 fn shards(node: SocketAddr) -> Vec<Value> {
-    let (mut shards, mut request) = (Vec::new(), json!({"StreamName": STREAM}));
+    let (mut shards, mut request) = (Vec::new(), json!({"StreamName": STREAM, "MaxResults": 200}));
     loop {
         let page = call(node, "ListShards", &request);
         shards.extend_from_slice(page["Shards"].as_array().unwrap());

@@ -1,0 +1,37 @@
+//! A record that comes in a large batch is written once on each node.
+
+use std::fs;
+
+use harness::{Cluster, Load, millrace_command, run};
+use serde_json::Value;
+
+/// Records of 1 KiB. A shard writes a checkpoint after at most 32 MiB, so this makes several.
+const RECORDS_MIN: u64 = 100_000;
+
+#[test]
+fn three_nodes_write_little_more_than_three_copies() {
+    Load::Heavy.reserve();
+    let cluster = Cluster::start_with(3, &["--unlimited-shards"]);
+    cluster.await_level(0);
+    let before = written_bytes(&cluster);
+    let mut bench = millrace_command();
+    bench.args("bench kinesis-put --batch 500 --seconds 10 --output json --endpoint".split(' '));
+    bench.arg(cluster.endpoint(0));
+    let mut records = 0;
+    while records < RECORDS_MIN {
+        let report: Value = serde_json::from_str(&run(&mut bench).unwrap()).unwrap();
+        records += report["messages"].as_u64().filter(|count| *count > 0).unwrap();
+    }
+    let each = (written_bytes(&cluster) - before) / records;
+    println!("{records} records, {each} bytes written for each");
+    assert!((3_072..3_600).contains(&each));
+}
+
+fn written_bytes(cluster: &Cluster) -> u64 {
+    let of_node = |node| {
+        let io = fs::read_to_string(format!("/proc/{}/io", cluster.pid(node))).unwrap();
+        let bytes = io.lines().find_map(|line| line.strip_prefix("write_bytes: "));
+        bytes.unwrap().parse::<u64>().unwrap()
+    };
+    (0..3).map(of_node).sum()
+}
