@@ -2,49 +2,19 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::time::{Duration, Instant};
 
 use harness::{Dev, Load, Ports, client, millrace_command};
 
 use crate::front::https::Http2;
 use crate::recovery::{create, receive_exactly, send_each};
 
-/// A start that takes this long shows that the machine is overloaded.
-const SLOW_START: Duration = Duration::from_secs(5);
-/// The modules that then rightly report that nodes are slow to answer.
-const REPORT_SLOWNESS: [&str; 3] = ["::waits:", "::quorum:", "::clock::report:"];
-
-/// A newcomer reads every line, so none may be a false alarm. A stall of the machine can cause a
-/// true one, but a false one comes every time.
+/// A newcomer reads every line, so none may be a false alarm.
 #[tokio::test(flavor = "multi_thread")]
 async fn it_starts_and_ends_without_an_alarm() {
-    const ATTEMPTS: usize = 5;
     Load::Busy.reserve();
-    let mut log = String::new();
-    for _ in 0..ATTEMPTS {
-        let was_slow;
-        (log, was_slow) = start_and_stop().await;
-        let is_excused = |line: &str| {
-            line.contains("::watchdog")
-                || (was_slow && REPORT_SLOWNESS.iter().any(|module| line.contains(module)))
-        };
-        let lines = || log.lines().filter(|line| !is_excused(line));
-        let has_alarm = lines().any(|line| line.contains(" WARN ") || line.contains(" ERROR "));
-        let at_the_end = lines().skip_while(|line| !line.contains("stopping")).count();
-        if !has_alarm && (1..=4).contains(&at_the_end) {
-            return;
-        }
-    }
-    panic!("each of {ATTEMPTS} runs had an alarm or a noisy end: {log}");
-}
-
-/// Returns the log, and whether the start was slow.
-async fn start_and_stop() -> (String, bool) {
-    let began = Instant::now();
     let ports = Ports::reserve().unwrap();
     let directory = tempfile::tempdir().unwrap();
     let (dev, said) = Dev::start(directory.path(), ports.address(0).port(), &[]);
-    let was_slow = began.elapsed() >= SLOW_START;
     assert!(said.contains("Data: millrace-dev"), "{said}");
     let certificate = "millrace-dev/tls.crt";
     assert!(said.contains(&format!("https://, with the certificate in {certificate}")), "{said}");
@@ -67,7 +37,11 @@ async fn start_and_stop() -> (String, bool) {
         let ready = format!("ready node={node}");
         assert_eq!(log.matches(&ready).count(), 1, "no {ready:?} in {log}");
     }
-    (log, was_slow)
+    // The watchdog measures time, so it rightly reports the stalls of a busy machine.
+    let lines = || log.lines().filter(|line| !line.contains("::watchdog"));
+    assert!(!lines().any(|line| line.contains(" WARN ") || line.contains(" ERROR ")), "{log}");
+    let at_the_end = lines().skip_while(|line| !line.contains("stopping")).count();
+    assert!((1..=4).contains(&at_the_end), "{log}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

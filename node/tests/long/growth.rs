@@ -39,6 +39,8 @@ async fn a_saturated_queue_grows() {
 
     let load = saturate(&cluster, &sqs, &url, "growing", 2).await;
     assert!(balancer.lost() > 0, "no reply was lost");
+    let grown = (0..3).map(|node| cluster.metric(node, "millrace_queues_grown_total"));
+    assert_eq!(grown.sum::<u64>(), 1);
 
     let taken = |all: &Mutex<BTreeSet<String>>| std::mem::take(&mut *all.lock().unwrap());
     let (sent, unknown) = (taken(&load.sent), taken(&load.unknown));

@@ -51,8 +51,7 @@ def web_pages_are_rejected(function):
     for request in [("POST", functions, new), ("PUT", f"{functions}/page/code", code), ("POST", f"{functions}/page/invocations", "1")]:
         for headers in ({"Origin": "https://evil.example"}, {"Origin": "null"}, rebound):
             equal(status(*request, **headers), 403)
-        # A new coordinator may still move to another node, which fails an invocation.
-        until("success without an origin", lambda: status(*request) // 100 == 2)
+        equal(status(*request) // 100, 2)
 
 
 def web_pages_cannot_deploy_applications(role):
@@ -85,5 +84,6 @@ with dev("--auth=enforce", "--root-credentials-file=keys"):
 with dev("--no-runner") as runners:
     function = Function(admin, EVALUATE)
     function.api = admin.client("lambda", retries={"total_max_attempts": 1})
-    until("an error about runners", lambda: "runner" in function.attempt("1"))
+    error = function.attempt("1")
+    assert "no runner" in error, error
     equal(runners(), [])

@@ -13,7 +13,6 @@ import http.client
 import http.server
 import itertools
 import json
-import os
 import queue
 import sys
 import threading
@@ -33,8 +32,6 @@ admin = identities.root(sys.argv[2:])
 nodes = [admin.client("lambda", n, retries={"total_max_attempts": 1}, max_pool_connections=30) for n in range(3)]
 pool = concurrent.futures.ThreadPoolExecutor(40)
 EVENT_BYTES = 6 << 20
-# The errors of calls that a change of their coordinator interrupted.
-interrupted = []
 
 
 def post(caller, path, message, node=0):
@@ -100,24 +97,6 @@ class Url(http.server.BaseHTTPRequestHandler):
 
 def start(function, node=0, **arguments):
     return pool.submit(nodes[node].invoke, FunctionName=function.name, **arguments)
-
-
-def note_interruption(parsed, **_):
-    message = parsed.get("Error", {}).get("Message", "")
-    if "the leader changed" in message or "its coordinator moved" in message:
-        interrupted.append(message)
-
-
-def undisturbed(check):
-    """A stalled machine causes elections. A check is repeated only if one has interrupted a call."""
-    for is_last in (False, False, True):
-        before = len(interrupted)
-        try:
-            return check()
-        except Exception:
-            if is_last or len(interrupted) == before:
-                raise
-            print(f"repeating {check.__name__} after an election", file=sys.stderr)
 
 
 def error(future):
@@ -272,8 +251,6 @@ def a_new_coordinator_cancels_old_calls_and_resumes_mappings():
 
 host, port = sys.argv[1].split(":")
 threading.Thread(target=http.server.ThreadingHTTPServer((host, int(port)), Url).serve_forever, daemon=True).start()
-for client in nodes:
-    client.meta.events.register("after-call", note_interruption)
 Function(admin, "", FunctionName="hosted", Timeout=1)
 runner = ScriptedRunner("python")
 checks = [
@@ -284,7 +261,7 @@ checks = [
     a_missing_runtime_says_what_to_install,
     a_url_is_not_trusted_and_belongs_to_the_operator,
 ]
-list(pool.map(undisturbed, checks))
-undisturbed(every_node_forwards_a_large_event_and_result)
+list(pool.map(lambda check: check(), checks))
+every_node_forwards_a_large_event_and_result()
 a_new_coordinator_cancels_old_calls_and_resumes_mappings()
 assert not replies.FAULTS, replies.FAULTS

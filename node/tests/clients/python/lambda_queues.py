@@ -220,14 +220,11 @@ def window(_):
 @check
 def apart_large_messages(_):
     """An event has at most 6 MiB. The other messages keep their order and their receive count."""
-    queue = Queue(fifo=True)
+    queue = Queue(fifo=True, dead=Queue(fifo=True))
     queue.send(*(str(n) * 1_000_000 for n in range(8)), MessageGroupId="g")
-    counts = "{r['body'][0]: r['attributes']['ApproximateReceiveCount'] for r in event['Records']}"
-    function = Noting(f"def handler(event, _): note({counts})").map(queue)
+    function = Noting("def handler(event, _): note(''.join(r['body'][0] for r in event['Records']))").map(queue)
     queue.drained()
-    # A debug build on a busy machine can lose so large an invocation, and then repeats it.
-    *large, rest = function.notes()
-    equal(({"".join(batch) for batch in large}, rest), ({"012345"}, {"6": "1", "7": "1"}))
+    equal(function.notes(), ["012345", "67"])
 
 
 @check

@@ -10,8 +10,9 @@ use tokio::net::TcpStream;
 use tokio::task::JoinSet;
 
 const OF_EACH_KIND: usize = 200;
-/// Few, because the silent clients' polls end after 20 seconds.
-const ROUNDS: usize = 10;
+/// The silent clients' polls end after 20 seconds. So new strangers come for each wave of rounds.
+const WAVES: usize = 6;
+const ROUNDS: usize = 50;
 /// Between two bytes of a slow body.
 const TRICKLE: Duration = Duration::from_millis(500);
 
@@ -23,7 +24,12 @@ async fn strangers_lock_nobody_out() {
         call(node, "CreateQueue", &json!({"QueueName": queue}));
     }
     use_queue(node);
+    for _ in 0..WAVES {
+        use_queue_beside_strangers(node).await;
+    }
+}
 
+async fn use_queue_beside_strangers(node: SocketAddr) {
     // With these lengths, what is announced fills the room for bodies to the last byte.
     let small = head(node, "SendMessage", "content-length: 2097152");
     let large = head(node, "SendMessage", "content-length: 6291456");

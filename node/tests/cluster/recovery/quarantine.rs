@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use aws_sdk_sqs::error::ProvideErrorMetadata;
-use harness::{Cluster, Load, client, poll, raw};
+use harness::{Cluster, FAILOVER, Load, client, poll, raw};
 use serde_json::Value;
 
 use super::{create, receive, send};
@@ -20,7 +20,7 @@ const TOLD_LIMIT: Duration = Duration::from_secs(30);
 #[tokio::test(flavor = "multi_thread")]
 async fn a_poisoned_entry_stops_one_queue_until_a_retry_with_a_fixed_program() {
     Load::Idle.reserve();
-    let mut cluster = Cluster::start(3);
+    let mut cluster = Cluster::start_with(3, &FAILOVER);
     let any = client(&cluster.endpoint(0));
     let poisoned = create(&any, "poisoned", 30).await;
     let healthy = create(&any, "healthy", 0).await;
@@ -59,13 +59,17 @@ async fn a_poisoned_entry_stops_one_queue_until_a_retry_with_a_fixed_program() {
         serves(&cluster, i, &healthy).await;
         rejected(&cluster, i, &poisoned).await;
     }
-    let retried = tokio::task::block_in_place(|| cluster.operate(2, &["retry", "poisoned"]));
-    // On a slow machine, the command returns while the replicas are still opening.
-    if let Ok(replicas) = &retried {
+    let failure = poll::until(TOLD_LIMIT, "a retry to fail", || {
+        await_majority(&cluster);
+        let retried = cluster.operate(2, &["retry", "poisoned"]);
+        // After five seconds, the command leaves slow replicas to finish opening.
         let open = node_cluster::admin::pb::retried::State::Open as i32;
-        let mut replicas = replicas.as_array().unwrap().iter();
+        let mut replicas = retried.iter().flat_map(|replicas| replicas.as_array().unwrap());
         assert!(replicas.all(|replica| replica["state"] != open), "{retried:?}");
-    }
+        retried.err()
+    });
+    let failure = failure.unwrap();
+    assert!(failure.contains("not every replica of poisoned could be opened"), "{failure}");
     await_majority(&cluster);
     rejected(&cluster, 0, &poisoned).await;
 

@@ -36,8 +36,7 @@ fn shards_follow_the_load() {
     };
     poll::until(LIMIT, "more shards", || {
         put_some(BATCH);
-        // A slow machine cannot keep many more shards busy.
-        (open(nodes[0]) >= AT_FIRST + 2).then_some(())
+        (open(nodes[0]) >= 2 * AT_FIRST).then_some(())
     })
     .unwrap();
     // Little, but something for each shard: those that nobody uses stay as they are.
