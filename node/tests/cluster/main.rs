@@ -26,5 +26,6 @@ mod partitions;
 mod recovery;
 mod resources;
 mod retries;
+mod services;
 mod streams;
 mod tls;

@@ -59,7 +59,6 @@ async fn a_receive_gives_what_partitions_have_together() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_topic_fills_every_partition_of_a_standard_queue() {
     let cluster = Cluster::start_with(1, &["--partitions", "3"]);
-    cluster.await_level(0);
     let sqs = client(&cluster.endpoint(0));
     let url = sqs.create_queue().queue_name("filled").send().await.unwrap();
     let url = url.queue_url.unwrap();

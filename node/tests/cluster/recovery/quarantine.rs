@@ -26,7 +26,6 @@ async fn a_poisoned_entry_stops_one_queue_until_a_retry_with_a_fixed_program() {
     let healthy = create(&any, "healthy", 0).await;
     send(&any, &poisoned, "before").await;
     begin_anew(&mut cluster, &PLANTED);
-
     for i in ALL {
         rejected(&cluster, i, &poisoned).await;
         serves(&cluster, i, &healthy).await;

@@ -1,8 +1,8 @@
 //! Clusters of real processes, for the tests in `node/tests`.
 //!
 //! [`Cluster`] starts, kills and restarts nodes. [`Balancer`] stands in front of them as a load
-//! balancer would. [`client()`] makes SDK clients, and [`raw()`] sends what no SDK would. [`traffic`]
-//! keeps a queue busy and checks what its clients saw.
+//! balancer would. [`client()`] makes SDK clients, and [`raw()`] sends what no SDK would.
+//! [`traffic`] keeps a queue busy and checks what its clients saw.
 
 #![allow(clippy::unwrap_used, reason = "a panic is how a test reports")]
 

@@ -12,7 +12,6 @@ const RECORDS_MIN: u64 = 100_000;
 fn three_nodes_write_little_more_than_three_copies() {
     Load::Heavy.reserve();
     let cluster = Cluster::start_with(3, &["--unlimited-shards"]);
-    cluster.await_level(0);
     let before = written_bytes(&cluster);
     let mut bench = millrace_command();
     bench.args("bench kinesis-put --batch 500 --seconds 10 --output json --endpoint".split(' '));
