@@ -319,7 +319,7 @@ impl Queue {
 
     /// Whether a long backlog has changed enough for a checkpoint, however short its log is. Only a
     /// checkpoint makes messages cold, and a restart must repeat all that came after it.
-    pub(super) fn wants_checkpoint(&self) -> bool {
+    pub fn wants_checkpoint(&self) -> bool {
         let changes = &self.backlog.changes;
         let counts = [
             self.next_sequence.saturating_sub(changes.saved_end) as usize,

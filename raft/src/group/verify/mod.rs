@@ -15,6 +15,7 @@ use tokio::sync::OwnedSemaphorePermit;
 
 use crate::command::Batch;
 use crate::env::Io;
+use crate::feature_level::Level;
 use crate::group::proposer::append;
 use crate::group::replica::{Replica, State};
 use crate::group::types::Payload;
@@ -141,7 +142,7 @@ impl Group {
         let mut batch = Batch::default().encode_to_vec();
         // Concatenated protobuf messages merge into one.
         batch.extend(Marked { mark: Some(mark) }.encode_to_vec());
-        let payload = Payload::new(batch.into(), Default::default());
+        let payload = Payload::new(batch.into(), Level::FIRST);
         append(&self.raft, &self.replica, payload).await.map(drop)
     }
 }

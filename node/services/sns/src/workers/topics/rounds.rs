@@ -22,7 +22,7 @@ use super::audience::{Audience, Found, Subscriber};
 use super::deliver::Sender;
 use super::message::Message;
 use super::{BYTES_MAX, Delivery, bytes_of};
-use crate::view::{self, TopicViewExt, deliveries_key, topic_of};
+use crate::view::{self, deliveries_key, topic_of};
 
 /// A queue that does not accept its messages within this time is left behind.
 const TIMEOUT: Duration = Duration::from_millis(500);
