@@ -30,7 +30,6 @@ mod address;
 mod authenticate;
 mod authorize;
 mod backend;
-pub mod change_attributes;
 pub mod client;
 pub mod create;
 pub mod destinations;
@@ -40,6 +39,7 @@ mod internal_call;
 mod management;
 mod request;
 mod streaming;
+pub mod update;
 
 pub use address::Addresses;
 pub(crate) use authenticate::Proof;

@@ -78,6 +78,16 @@ impl Request<'_> {
         }
     }
 
+    /// The idempotency key for one of the call's commands to the catalog, bound to the operation and
+    /// the caller. Clients choose their keys, and a remembered answer can hold a secret.
+    pub(super) fn invocation_for(&self, command: &str) -> Bytes {
+        let (call, user_id) = (&self.call, self.requester.identity.principal.user_id());
+        let (service, operation) = (call.framing.service.signing_name, call.operation.0.name);
+        let scope = [service, operation, command, call.caller.account.as_str(), &user_id].join(" ");
+        let bound = [&self.invocation[..], scope.as_bytes()].concat();
+        Bytes::copy_from_slice(&ring::digest::digest(&ring::digest::SHA256, &bound).as_ref()[..16])
+    }
+
     /// The id of the caller's user or session. For an unknown access key it is the account.
     pub fn sender_id(&self) -> String {
         match self.requester.has_known_key {

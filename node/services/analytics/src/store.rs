@@ -8,9 +8,9 @@ use api_wire::page::{self, List};
 use api_wire::sigv4::Caller;
 use node_core::routing::catalog::View;
 use node_core::service::Backend;
-use node_core::service::change_attributes::{self, difference};
+use node_core::service::update::{difference, set_attributes};
 use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, RecordRead, ResourceKey, ResourceType, SetAttributes, Transaction,
+    CatalogAnswer, CatalogOp, RecordRead, ResourceKey, ResourceType, Transaction,
 };
 
 use crate::record::Application;
@@ -55,7 +55,7 @@ pub(crate) async fn change(
 ) -> Result<Application> {
     let key = key(&context.call.caller, name);
     let edit = |application: &mut Application| edit(application).map(|()| application.prune());
-    change_attributes::edit(context, &key, &|| missing(name), &edit, Application::attributes).await
+    context.edit(&key, &|| missing(name), &edit, Application::attributes).await
 }
 
 /// Stores `after` unless the record has changed. Returns whether it is known to be stored.
@@ -65,12 +65,8 @@ pub(crate) async fn replace(
     mut after: Application,
 ) -> bool {
     after.prune();
-    let command = SetAttributes {
-        key: before.record.key.clone(),
-        changes: difference(before.attributes(), after.attributes()),
-        version: before.record.version,
-    };
-    is_applied(backend, CatalogOp::SetAttributes(command)).await
+    let changes = difference(before.attributes(), after.attributes());
+    is_applied(backend, set_attributes(&before.record, changes)).await
 }
 
 /// Deletes a record unless it has changed. Its code is left to the sweeper.

@@ -6,7 +6,7 @@ use api_firehose::destination::Destination;
 use api_firehose::settings::Settings;
 use api_wire::error::{ApiError, internal_failure};
 use api_wire::sigv4::Caller;
-use node_core::service::change_attributes::Attributes;
+use node_core::service::update::Attributes;
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 use serde_json::json;
 
@@ -14,8 +14,8 @@ use serde_json::json;
 const SETTINGS: &str = "Settings";
 /// The attribute with the [`Destination`] as JSON.
 const DESTINATION: &str = "Destination";
-/// The attribute with the idempotency key of the call that changed the attributes last.
-pub(crate) const LAST_CALL: &str = "LastCall";
+/// The attribute with the idempotency key of the call that created the stream.
+pub(crate) const CREATED_BY: &str = "CreatedBy";
 /// The attribute with the number of partitions at creation.
 pub(crate) const FIRST_PARTITIONS: &str = "FirstPartitions";
 /// The attribute with the [`Positions`] at which the source is first read, as JSON.

@@ -5,8 +5,9 @@ use api_wire::error::{ApiError, service_unavailable};
 use api_wire::page;
 use api_wire::tags::Tags;
 use api_wire::timestamp::Timestamp;
-use node_core::service::change_attributes::{Attributes, change};
+use node_core::routing::catalog::View;
 use node_core::service::create::create_once_free;
+use node_core::service::update::Attributes;
 use node_core::service::{fresh_invocation, random_id};
 use raft::command::catalog::{CatalogAnswer, CatalogOp, CreateResource, ResourceKey};
 use serde_json::{Value, json};
@@ -17,8 +18,8 @@ use crate::store::{self, Database, Table, not_found};
 type Context<'a> = node_core::service::Context<'a, Glue>;
 type Result<T> = std::result::Result<T, ApiError>;
 
-/// The attribute with the idempotency key of the call that wrote the record last.
-const LAST_CALL: &str = "LastCall";
+/// The attribute with the idempotency key of the call that created the record.
+const CREATED_BY: &str = "CreatedBy";
 
 /// Returns an error if one of these members is present.
 macro_rules! reject {
@@ -84,31 +85,23 @@ async fn update_table(context: &Context<'_>, input: UpdateTableInput) -> Result<
     let database = database(context, input.catalog_id, &input.database_name).await?;
     let key = database.table_key(&input.table_input.name)?;
     let description = describe_table(context, &database, input.table_input)?;
-    let (expected, call) = (number(input.version_id)?, hex::encode(&context.invocation));
-    let changed = change::<Table>(
-        context,
-        &key,
-        || not_found("Table"),
-        |table| {
-            let (mut attributes, latest) = (table.record.attributes.clone(), table.latest());
-            if attributes.insert(LAST_CALL.to_owned(), call.clone()).as_ref() == Some(&call) {
-                return Ok(attributes);
-            }
-            if expected.is_some_and(|expected| expected != latest) {
-                let message = format!("The table's version is now {latest}.");
-                return Err(ApiError::new(&specs::CONCURRENT_MODIFICATION, message));
-            }
-            if input.skip_archive == Some(true) {
-                attributes.remove(&latest.to_string());
-            }
-            let (mut description, next) = (description.clone(), (latest + 1).to_string());
-            description["CreateTime"] = table.version(None)?["CreateTime"].take();
-            description["VersionId"] = json!(next);
-            attributes.insert(next, description.to_string());
-            Ok(attributes)
-        },
-    );
-    changed.await.map(|()| Done {})
+    let expected = number(input.version_id)?;
+    let change = |table: &View<Table>| {
+        let (mut attributes, latest) = (table.record.attributes.clone(), table.latest());
+        if expected.is_some_and(|expected| expected != latest) {
+            let message = format!("The table's version is now {latest}.");
+            return Err(ApiError::new(&specs::CONCURRENT_MODIFICATION, message));
+        }
+        if input.skip_archive == Some(true) {
+            attributes.remove(&latest.to_string());
+        }
+        let (mut description, next) = (description.clone(), (latest + 1).to_string());
+        description["CreateTime"] = table.version(None)?["CreateTime"].take();
+        description["VersionId"] = json!(next);
+        attributes.insert(next, description.to_string());
+        Ok(attributes)
+    };
+    context.update(&key, || not_found("Table"), change).await.map(|()| Done {})
 }
 
 async fn delete_table(context: &Context<'_>, input: DeleteTableInput) -> Result<Done> {
@@ -204,7 +197,7 @@ async fn create(
     mut complete: Attributes,
     tags: Tags,
 ) -> Result<Done> {
-    let given = Attributes::from([(LAST_CALL.to_owned(), hex::encode(&context.invocation))]);
+    let given = Attributes::from([(CREATED_BY.to_owned(), hex::encode(&context.invocation))]);
     complete.extend(given.clone());
     let command =
         CreateResource { key: Some(key), given, complete, tags, ..CreateResource::default() };

@@ -9,17 +9,12 @@ use std::borrow::Cow;
 use api_iam::documents::Binding;
 use api_wire::arn::Arn;
 use api_wire::error;
-use bytes::Bytes;
 use futures::{StreamExt, TryStreamExt, stream};
 use node_core::service::Request;
-use node_core::service::client::unexpected_reply;
 use node_identity::change::{Change, Edit, commit, plan};
 use node_identity::directory::catch_up;
 use node_identity::entity::{Entity, POLICY};
-use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, RejectionReason, ResourceKey, ResourceRecord, SetAttributes,
-    SetStream,
-};
+use raft::command::catalog::{CatalogOp, ResourceKey, ResourceRecord, SetAttributes, SetStream};
 
 use crate::Result;
 
@@ -27,20 +22,17 @@ use crate::Result;
 const PAGE_RECORDS: usize = 256;
 /// The most records that are rewritten at a time.
 const REWRITES_MAX: usize = 16;
-/// The most attempts at a record that others keep changing.
-const ATTEMPTS_MAX: usize = 8;
 
 /// Like [`commit`]. If the edit deletes a record, it must report the entity that loses its ARN.
 pub(crate) async fn retire(request: &Request<'_>, edit: Edit<'_>) -> Result<Entity<'static>> {
     catch_up(request).await?;
-    let planned = plan(request, edit)?;
+    // If the edit fails, `commit` returns its error, or the result of an earlier attempt.
+    let planned = plan(request, edit).unwrap_or_default();
     let record = planned.result.filter(|_| !planned.deletes.is_empty());
     let bound = Entity(Cow::Owned(record.unwrap_or_default()));
     if let Some(arn) = Arn::parse(bound.arn()) {
         let (name, id) = (bound.name(), bound.id());
         bind_all(request, Binding { arn, name, id }).await?;
-        // A role's own trust policy may have been among them.
-        request.catch_up().await?;
     }
     let checked = |change: &Change<'_>| {
         edit(change)?;
@@ -78,23 +70,11 @@ fn policies(record: &ResourceRecord) -> impl Iterator<Item = &String> {
 }
 
 async fn bind(request: &Request<'_>, binding: Binding<'_>, key: ResourceKey) -> Result {
-    for _ in 0..ATTEMPTS_MAX {
+    let plan = || {
         let record = request.backend.catalog.read(|catalog| catalog.resource(&key).cloned());
-        let Some(op) = record.and_then(|record| rewrite(record, binding)) else {
-            return Ok(());
-        };
-        // The version in the command makes an idempotency key unnecessary.
-        let CatalogAnswer::Rejected(why) = request.catalog_answer_to(Bytes::new(), op).await?
-        else {
-            return Ok(());
-        };
-        match why.reason() {
-            RejectionReason::ResourceChanged => request.catch_up().await?,
-            RejectionReason::NoSuchResource => return Ok(()),
-            _ => return Err(unexpected_reply(&why)),
-        }
-    }
-    Err(error::throttling())
+        Ok(record.and_then(|record| rewrite(record, binding)))
+    };
+    request.update_catalog_idempotently(&plan).await.map(drop)
 }
 
 /// The command that rewrites a record's policies, if any of them names the principal.

@@ -10,7 +10,7 @@ use hex::FromHex;
 use node_core::access::{Policy, PolicyKind, Target};
 use node_core::keys::KeyError;
 use node_core::routing::catalog::Resource;
-use node_core::service::change_attributes::Attributes;
+use node_core::service::update::Attributes;
 use parking_lot::Mutex;
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 use raft::types::Millis;

@@ -154,22 +154,20 @@ pub(crate) async fn delete_stream(
     context: &Context<'_>,
     input: DeleteStreamInput,
 ) -> Result<DeleteStreamOutput> {
-    let stream = streams::current(context, &input).await;
-    // An earlier attempt may have deleted it.
-    if context.backend.catalog.read(|c| c.transaction_result(&context.invocation).is_some()) {
-        return Ok(DeleteStreamOutput {});
-    }
-    let stream = stream?;
-    if let Some(version) = &input.current_version {
-        check_version(&stream, version)?;
-    }
-    let (key, version) = (stream.record.key.clone(), stream.record.version);
-    let delete = Transaction {
-        deletes: Vec::from_iter(key.clone()),
-        reads: vec![RecordRead { key, version }],
-        ..Transaction::default()
+    let plan = || async {
+        let stream = streams::find(context, &input).await?;
+        if let Some(version) = &input.current_version {
+            check_version(&stream, version)?;
+        }
+        let (key, version) = (stream.record.key.clone(), stream.record.version);
+        let delete = Transaction {
+            deletes: Vec::from_iter(key.clone()),
+            reads: vec![RecordRead { key, version }],
+            ..Transaction::default()
+        };
+        Ok(Some(CatalogOp::Transaction(Box::new(delete))))
     };
-    execute(context, CatalogOp::Transaction(Box::new(delete))).await?;
+    context.update_catalog(plan, |why| unexpected_reply(why)).await?;
     Ok(DeleteStreamOutput {})
 }
 
@@ -228,8 +226,6 @@ async fn execute(context: &Context<'_>, op: CatalogOp) -> Result<()> {
     };
     Err(match rejection.reason() {
         RejectionReason::NoSuchResource => errors::stream_not_found(),
-        // The SDK's retry reads the stream again.
-        RejectionReason::ResourceChanged => service_unavailable(),
         RejectionReason::TooManyTags => {
             let message = format!("A stream can have at most {TAGS_MAX} tags.");
             ApiError::new(&specs::TAGS_PER_RESOURCE_EXCEEDED_LIMIT, message)

@@ -7,7 +7,7 @@ use api_wire::arn::Arn;
 use api_wire::error::{ApiError, service_unavailable};
 use node_core::routing::catalog::{Resource, View};
 use node_core::sealing::{Encryption, KeyErrors};
-use node_core::service::change_attributes::{self, Attributes};
+use node_core::service::update::Attributes;
 use node_core::service::{Backend, Request};
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 
@@ -199,7 +199,7 @@ pub(crate) async fn edit(
         true => change(settings),
         false => Err(missing()),
     };
-    change_attributes::edit(request, &stream.key, &missing, &change, Settings::attributes).await
+    request.edit(&stream.key, &missing, &change, Settings::attributes).await
 }
 
 /// The URL at which the caller reaches the cluster, without the operation's path.

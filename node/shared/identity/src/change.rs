@@ -5,26 +5,18 @@
 
 use std::borrow::Cow;
 use std::ops::Deref;
-use std::time::Duration;
 
 use api_iam::errors::already_exists;
 use api_iam::ids;
 use api_wire::error::{self, ApiError};
-use bytes::Bytes;
 use futures::future::BoxFuture;
 use node_core::service::Request;
 use node_core::service::client::unexpected_reply;
-use raft::command::catalog::{CatalogAnswer, CatalogOp, RejectionReason, Transaction};
-use raft::env::Backoff;
-use ring::digest::{SHA256, digest};
-use tokio::time::Instant;
+use raft::command::catalog::{CatalogOp, Transaction};
 
 use crate::Result;
-use crate::directory::{AWS_POLICIES, Directory, catch_up};
+use crate::directory::{AWS_POLICIES, Directory};
 use crate::entity::{Entity, ID, Kind};
-
-/// The longest pauses after conflicts. The actual pause is a random part of that.
-const CONFLICT_PAUSE: Backoff = Backoff::new(Duration::from_millis(4), Duration::from_millis(200));
 
 /// A function that computes a change. It may run several times.
 pub type Edit<'a> = &'a (dyn Fn(&Change<'_>) -> Result + Sync);
@@ -42,33 +34,13 @@ pub fn commit<'a>(
     edit: Edit<'a>,
 ) -> BoxFuture<'a, Result<Entity<'static>>> {
     Box::pin(async move {
-        let backend = request.backend;
-        let (until, mut pause) = (Instant::now() + backend.limits.timeout, Duration::ZERO);
-        catch_up(request).await?;
-        loop {
-            let op = CatalogOp::Transaction(Box::new(plan(request, edit)?));
-            match request.catalog_answer_to(invocation(request), op).await? {
-                CatalogAnswer::Resource(result) => {
-                    // The caller's next request should see the change. It is committed either way.
-                    let _ = request.catch_up().await;
-                    return Ok(Entity(Cow::Owned(result)));
-                }
-                CatalogAnswer::Rejected(why)
-                    if why.reason() == RejectionReason::ResourceChanged => {}
-                other => return Err(unexpected_reply(&other)),
-            }
-            if Instant::now() >= until {
-                return Err(error::throttling());
-            }
-            pause = CONFLICT_PAUSE.next(pause);
-            tokio::time::sleep(pause * (backend.env.random.next_u64() % 100) as u32 / 100).await;
-            request.catch_up().await?;
-        }
+        let command = || async { Ok(Some(CatalogOp::Transaction(Box::new(plan(request, edit)?)))) };
+        let result = request.update_catalog(command, |why| unexpected_reply(why)).await?;
+        Ok(Entity(Cow::Owned(result)))
     })
 }
 
-/// Runs an edit without committing it. A retry of a committed call gets a transaction with the
-/// first result and no writes, because the edit would trip over its own effect.
+/// Runs an edit without committing it.
 pub fn plan(request: &Request<'_>, edit: Edit<'_>) -> Result<Transaction> {
     // IAM's times have whole seconds.
     let now_ms = request.backend.catalog.time().0 / 1_000 * 1_000;
@@ -78,21 +50,9 @@ pub fn plan(request: &Request<'_>, edit: Edit<'_>) -> Result<Transaction> {
             request,
             now_ms,
         };
-        match catalog.transaction_result(&invocation(request)) {
-            Some(first) => change.report(&Entity(Cow::Borrowed(first))),
-            None => edit(&change)?,
-        }
+        edit(&change)?;
         Ok(change.transaction.take())
     })
-}
-
-/// The call's idempotency key, bound to its caller. Clients choose their keys, and a remembered
-/// result can hold a secret.
-fn invocation(request: &Request<'_>) -> Bytes {
-    let (call, user_id) = (&request.call, request.requester.identity.principal.user_id());
-    let caller = [call.caller.account.as_str(), call.operation.0.name, &user_id].join(" ");
-    let bound = digest(&SHA256, &[&request.invocation[..], caller.as_bytes()].concat());
-    Bytes::copy_from_slice(&bound.as_ref()[..16])
 }
 
 impl<'a> Change<'a> {

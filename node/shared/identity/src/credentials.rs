@@ -13,13 +13,14 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use node_core::access::{Access, Credentials, CredentialsKind, Mode};
 use node_core::service::{Backend, Request};
+use raft::command::catalog::CatalogOp;
 use raft::machine::catalog::Catalog;
 use raft::types::Millis;
 use ring::hmac;
 use ring::rand::{SecureRandom, SystemRandom};
 
 use crate::Result;
-use crate::change::{Change, commit};
+use crate::change::{Change, plan};
 use crate::directory::Directory;
 use crate::entity::{
     ACCOUNT, ATTACHED, BOUNDARY, CLUSTER_ACCOUNT, DEFAULT_VERSION, Entity, INLINE, Kind, SECRET,
@@ -54,10 +55,8 @@ pub async fn issue(request: &Request<'_>, session: Session) -> Result<Issued> {
         let used = request.call.caller.access_key.as_ref().and_then(|id| configured.get(id));
         root_id = used.map(|key| STANDARD.encode(key)).unwrap_or_default();
     }
-    let key = match token_key(request.backend) {
-        Some(key) => key,
-        None => commit(request, &create_token_key).await?,
-    };
+    prepare_sessions(request).await?;
+    let key = token_key(request.backend).ok_or_else(internal_failure)?;
     seal(request.backend, &key, session, root_id)
 }
 
@@ -66,11 +65,15 @@ pub async fn issue(request: &Request<'_>, session: Session) -> Result<Issued> {
 /// # Errors
 /// If the catalog cannot be written.
 pub async fn prepare_sessions(request: &Request<'_>) -> Result {
-    if token_key(request.backend).is_none() {
-        commit(request, &create_token_key).await?;
-        request.catch_up().await?;
+    if token_key(request.backend).is_some() {
+        return Ok(());
     }
-    Ok(())
+    // The call keeps its idempotency key for a change of its own.
+    let create = || {
+        let transaction = plan(request, &create_token_key)?;
+        Ok((!transaction.puts.is_empty()).then(|| CatalogOp::Transaction(Box::new(transaction))))
+    };
+    request.update_catalog_idempotently(&create).await.map(drop)
 }
 
 /// A key that all nodes derive from the secret for tokens, after [`prepare_sessions`]. Keys for
@@ -106,13 +109,11 @@ pub(crate) fn seal(
 }
 
 fn create_token_key(change: &Change<'_>) -> Result {
-    if let Some(key) = change.find(Kind::TokenKey, TOKEN_KEY) {
-        change.report(&key);
-        return Ok(());
+    if change.find(Kind::TokenKey, TOKEN_KEY).is_none() {
+        let mut key = change.create(Kind::TokenKey, None, TOKEN_KEY)?;
+        key.set(SECRET, &STANDARD.encode(secure_random::<32>()?));
+        change.put(key);
     }
-    let mut key = change.create(Kind::TokenKey, None, TOKEN_KEY)?;
-    key.set(SECRET, &STANDARD.encode(secure_random::<32>()?));
-    change.put_and_report(key);
     Ok(())
 }
 

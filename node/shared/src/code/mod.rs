@@ -10,8 +10,8 @@ use api_wire::error::{ApiError, internal_failure, service_unavailable};
 use bytes::Bytes;
 use node_core::routing::catalog::Resource;
 use node_core::routing::router::RouteError;
-use node_core::service::change_attributes::Attributes;
 use node_core::service::create::create_once_free;
+use node_core::service::update::Attributes;
 use node_core::service::{Backend, Request, fresh_invocation};
 use raft::command::catalog::{
     CatalogOp, CreateResource, ResourceKey, ResourceRecord, ResourceType,

@@ -8,9 +8,6 @@ use crate::base::window::Remember;
 use crate::command::catalog::{CatalogAnswer, CatalogOp, CatalogReply};
 use crate::tables;
 
-/// The kind of a transaction.
-pub(super) const TRANSACTION: u32 = 32;
-
 /// An answer in the window.
 #[derive(Clone)]
 pub(super) struct CachedReply {
@@ -45,7 +42,7 @@ pub(super) fn kind(op: &CatalogOp) -> u32 {
         CatalogOp::EnterEpoch(_) => 24,
         CatalogOp::Restore(_) => 40,
         CatalogOp::SetStream(_) => 31,
-        CatalogOp::Transaction(_) => TRANSACTION,
+        CatalogOp::Transaction(_) => 32,
         CatalogOp::EndShard(_) => 33,
     }
 }

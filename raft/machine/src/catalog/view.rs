@@ -4,7 +4,7 @@ use std::ops::Bound;
 
 use raft_types::{GroupId, NodeId};
 
-use super::{Catalog, cached_reply};
+use super::Catalog;
 use crate::base::idempotency;
 use crate::command::catalog::{
     CatalogAnswer, GroupRecord, NodeRecord, Quota, ResourceKey, ResourceRecord, ResourceType,
@@ -110,11 +110,10 @@ impl Catalog {
         self.resources.records.range(first..).map(|(_, record)| record)
     }
 
-    /// The result of the transaction with this idempotency key, if it was applied recently.
-    pub fn transaction_result(&self, invocation: &[u8]) -> Option<&ResourceRecord> {
-        let first = self.invocations.get(&idempotency::key(invocation)?)?;
-        match (first.kind, &first.answer) {
-            (cached_reply::TRANSACTION, CatalogAnswer::Resource(result)) => Some(result),
+    /// The record that answered the command with this idempotency key, while it is remembered.
+    pub fn remembered_record(&self, invocation: &[u8]) -> Option<&ResourceRecord> {
+        match &self.invocations.get(&idempotency::key(invocation)?)?.answer {
+            CatalogAnswer::Resource(record) => Some(record),
             _ => None,
         }
     }

@@ -8,8 +8,8 @@ use api_wire::error::{ApiError, service_unavailable};
 use node_core::access::Requester;
 use node_core::routing::catalog::Resource;
 use node_core::service::Backend;
-use node_core::service::change_attributes::Attributes;
 use node_core::service::create::create_once_free;
+use node_core::service::update::Attributes;
 use raft::command::catalog::{CreateResource, ResourceKey};
 
 use super::{settings, tags};

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use api_analytics::runner::{self, Run};
 use node_core::routing::catalog::Resource;
-use node_core::service::change_attributes::Attributes;
+use node_core::service::update::Attributes;
 use node_shared::code::CODE_IDS;
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 use serde::{Deserialize, Serialize};

@@ -7,7 +7,6 @@ use api_dynamodb::{
 };
 use api_wire::error;
 use api_wire::types::MessageId;
-use node_core::service::change_attributes;
 use node_core::service::create::create_once_free;
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceKey, ResourceType,
@@ -15,8 +14,8 @@ use raft::command::catalog::{
 use raft::command::items::{ItemsOp, ListItems};
 
 use super::records::find_items;
-use super::{Context, Known, Result, current_table, unexpected_reply};
-use crate::view::{Table, table_key};
+use super::{Context, Known, Result, current_table, find_table, unexpected_reply};
+use crate::view::{TableView, table_key};
 
 /// Fails if the table exists, whatever its settings. Each table has an id, by which a retry
 /// recognizes the table that it created.
@@ -123,18 +122,17 @@ pub(super) async fn update_table(
 async fn change_table(
     context: &Context<'_>,
     table: &TableRef,
-    change: impl Fn(&mut TableSettings) -> Result<()>,
+    change: impl Fn(&mut TableSettings) -> Result<()> + Sync,
 ) -> Result<Known> {
-    let (key, missing) = (table_key(table), errors::no_such_table);
-    current_table(context, table).await?;
-    change_attributes::change::<Table>(context, &key, missing, |view| {
+    let missing = || errors::table_not_found(table.name());
+    let attributes = |view: &TableView| {
         let settings = view.settings.clone();
         let mut settings = settings.ok_or_else(|| unexpected_reply(&view.record))?;
         change(&mut settings)?;
         Ok(settings.into_attributes())
-    })
-    .await?;
-    current_table(context, table).await
+    };
+    context.update(&table_key(table), missing, attributes).await?;
+    find_table(context, table, missing).await
 }
 
 pub(super) async fn describe_continuous_backups(

@@ -1,13 +1,13 @@
 //! The operations that manage delivery streams. Each changes only the catalog, in one command.
 
 use api_firehose::{Done, errors};
-use api_wire::error::{ApiError, service_unavailable};
+use api_wire::error::ApiError;
 use api_wire::tags::Tags;
-use node_core::service::change_attributes;
+use node_core::routing::catalog::View;
 use raft::command::catalog::ResourceRecord;
 
 use crate::Context;
-use crate::stored::{self, LAST_CALL, Stored};
+use crate::stored::{self, Stored};
 use crate::view::DeliveryStream;
 
 mod checks;
@@ -29,20 +29,17 @@ pub(crate) async fn current(context: &Context<'_>, name: &str) -> Result<Resourc
 async fn change(
     context: &Context<'_>,
     name: &str,
-    edit: impl Fn(&mut Stored, &Tags) -> Result<()>,
+    edit: impl Fn(&mut Stored, &Tags) -> Result<()> + Sync,
 ) -> Result {
-    let key = current(context, name).await?.key.unwrap_or_default();
-    let call = hex::encode(&context.invocation);
-    // If the stream is deleted meanwhile, the SDK's retry gets the error that names it.
-    change_attributes::change::<DeliveryStream>(context, &key, service_unavailable, |view| {
+    let caller = &context.call.caller;
+    let attributes = |view: &View<DeliveryStream>| {
         let mut attributes = view.record.attributes.clone();
-        if attributes.insert(LAST_CALL.to_owned(), call.clone()).as_ref() != Some(&call) {
-            let mut stream = Stored::read(&view.record)?;
-            edit(&mut stream, &view.record.tags)?;
-            stream.write(&mut attributes);
-        }
+        let mut stream = Stored::read(&view.record)?;
+        edit(&mut stream, &view.record.tags)?;
+        stream.write(&mut attributes);
         Ok(attributes)
-    })
-    .await?;
+    };
+    let missing = || errors::not_found(caller, name);
+    context.update(&stored::key(caller, name), missing, attributes).await?;
     Ok(Done {})
 }

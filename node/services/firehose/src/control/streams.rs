@@ -8,13 +8,13 @@ use api_wire::arn::Arn;
 use api_wire::error::{ApiError, service_unavailable};
 use api_wire::page;
 use api_wire::timestamp::Timestamp;
-use node_core::service::change_attributes::Attributes;
 use node_core::service::create::create_once_free;
+use node_core::service::update::Attributes;
 use raft::command::buffer::SOURCE_ATTRIBUTE;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, CreateResource, ResourceRecord};
 
 use super::{Result, change, checks, current, encryption, tags};
-use crate::stored::{self, FIRST_PARTITIONS, LAST_CALL, Stored, THROUGHPUT_HINT};
+use crate::stored::{self, CREATED_BY, FIRST_PARTITIONS, Stored, THROUGHPUT_HINT};
 use crate::{Context, workers};
 
 /// A new stream gets one partition for this many shards of its source.
@@ -46,7 +46,7 @@ pub(crate) async fn create_delivery_stream(
         settings.key = Some(encryption::usable_key(context, &settings, Some(given)).await?);
     }
 
-    let given = Attributes::from([(LAST_CALL.to_owned(), hex::encode(&context.invocation))]);
+    let given = Attributes::from([(CREATED_BY.to_owned(), hex::encode(&context.invocation))]);
     let (mut complete, mut partitions) = (given.clone(), 1);
     if let Some(source) = &settings.source {
         complete.insert(SOURCE_ATTRIBUTE.to_owned(), source.stream_arn.clone());

@@ -24,7 +24,7 @@ const DAY: Millis = Millis(24 * 60 * 60 * 1000);
 pub(super) async fn change_settings(
     context: &Context<'_>,
     stream: &StreamRef,
-    change: impl Fn(&mut StreamSettings) -> Result<()>,
+    change: impl Fn(&mut StreamSettings) -> Result<()> + Sync,
 ) -> Result<Done> {
     let work_out = |view: &StreamView, _| {
         check_active(view, stream)?;

@@ -148,7 +148,7 @@ async fn set_policy(context: &Context<'_>, resource: &Resource, policy: &str) ->
 async fn change_consumer(
     context: &Context<'_>,
     id: &ConsumerId,
-    change: impl Fn(&mut ConsumerRecord) -> Result<()>,
+    change: impl Fn(&mut ConsumerRecord) -> Result<()> + Sync,
 ) -> Result<Done> {
     let work_out = |view: &StreamView, _| {
         let name = &record(view, id)?.name;

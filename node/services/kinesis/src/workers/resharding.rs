@@ -20,8 +20,6 @@ use crate::streams;
 
 /// Delay before retrying after a failure.
 const PAUSE: Duration = Duration::from_millis(500);
-/// Attempts without a pause. Expired shards compete for their stream's record.
-const TRIES: u32 = 64;
 
 /// The worker that closes and removes shards.
 pub(crate) struct Resharding {
@@ -64,28 +62,19 @@ impl Worker for Resharding {
 
     async fn work(&self, turn: &Turn) -> Option<Duration> {
         let id = turn.group;
-        for _ in 0..TRIES {
-            let (view, change) = self.change(id)?;
-            let span = match change {
-                Change::Close => {
-                    match self.internal.shard(id, ShardOp::Close(CloseShard {})).await {
-                        Ok(ShardAnswer::Span(span)) => Some(span),
-                        _ => return Some(PAUSE),
-                    }
-                }
-                Change::CloseAgain => {
-                    let closed = self.internal.shard(id, ShardOp::Close(CloseShard {})).await;
-                    return closed.is_err().then_some(PAUSE);
-                }
-                Change::Leave => None,
-            };
-            if self.tell(id, &view, span).await.is_some() {
-                return None;
+        let (view, change) = self.change(id)?;
+        let span = match change {
+            Change::Close => match self.internal.shard(id, ShardOp::Close(CloseShard {})).await {
+                Ok(ShardAnswer::Span(span)) => Some(span),
+                _ => return Some(PAUSE),
+            },
+            Change::CloseAgain => {
+                let closed = self.internal.shard(id, ShardOp::Close(CloseShard {})).await;
+                return closed.is_err().then_some(PAUSE);
             }
-            // Another shard of the stream may have changed meanwhile.
-            self.internal.catalog.catch_up(PAUSE).await.ok()?;
-        }
-        Some(PAUSE)
+            Change::Leave => None,
+        };
+        self.tell(id, &view, span).await.is_none().then_some(PAUSE)
     }
 }
 

@@ -4,7 +4,7 @@ use api_kms::*;
 use api_wire::error::ApiError;
 use api_wire::page::List;
 use api_wire::validation::Enumeration;
-use node_core::service::change_attributes::Attributes;
+use node_core::service::update::Attributes;
 use raft::machine::catalog::Catalog;
 use raft::types::Millis;
 use ring::digest::{SHA256, digest};

@@ -5,11 +5,10 @@ use api_wire::error::{self, ApiError};
 use api_wire::page::{self, List};
 use api_wire::timestamp::Timestamp;
 use node_core::keys::KeyError;
-use node_core::service::change_attributes::Attributes;
 use node_core::service::client::unexpected_reply;
+use node_core::service::update::{Attributes, set_attributes};
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, RejectionReason, ResourceKey, ResourceRecord, ResourceType,
-    SetAttributes,
 };
 use raft::types::Millis;
 
@@ -35,8 +34,6 @@ api_kms::with_handlers!(node_core::handlers! {
 type Context<'a> = node_core::service::Context<'a, Kms>;
 type Result<T> = std::result::Result<T, ApiError>;
 
-/// The most attempts at a change that conflicts with concurrent ones.
-const ATTEMPTS_MAX: usize = 16;
 /// The items of a page, unless the caller sets `Limit`.
 const PAGE_ITEMS: u32 = 100;
 
@@ -65,7 +62,13 @@ async fn current(context: &Context<'_>, id: &str) -> Result<StoredKey> {
 
 /// Like [`current`], but rejects AWS managed keys, whatever the mode is.
 async fn changeable(context: &Context<'_>, id: &str) -> Result<StoredKey> {
-    let key = current(context, id).await?;
+    context.catch_up().await?;
+    changeable_here(context, id)
+}
+
+/// Like [`changeable`], but does not catch up with the catalog.
+fn changeable_here(context: &Context<'_>, id: &str) -> Result<StoredKey> {
+    let key = context.service.store.find(key_id(context, id)?).map_err(key_error)?;
     if key.is_managed {
         let message = format!("{} is an AWS managed key, and cannot be changed.", key.arn());
         return Err(ApiError::new(&specs::UNSUPPORTED_OPERATION, message));
@@ -79,28 +82,12 @@ async fn update(
     id: &str,
     change: &(dyn Fn(&Key) -> Result<Attributes> + Sync),
 ) -> Result<ResourceRecord> {
-    for _ in 0..ATTEMPTS_MAX {
-        let key = changeable(context, id).await?;
-        let (changes, version, error) = match change(&key) {
-            Ok(changes) => (changes, key.record.version, None),
-            // An earlier attempt may have caused this error by succeeding. Then the catalog repeats
-            // its answer. Otherwise it rejects the impossible version.
-            Err(error) if context.may_be_retry() => (Attributes::new(), u64::MAX, Some(error)),
-            Err(error) => return Err(error),
-        };
-        let set = SetAttributes { key: Some(key.place.clone()), changes, version };
-        match (context.catalog_answer(CatalogOp::SetAttributes(set)).await?, error) {
-            (CatalogAnswer::Resource(record), _) => {
-                // Services use keys from the local catalog, and must see the change from now on.
-                context.catch_up().await?;
-                return Ok(record);
-            }
-            (_, Some(error)) => return Err(error),
-            (CatalogAnswer::Rejected(_), None) => {}
-            (other, None) => return Err(unexpected_reply(&other)),
-        }
-    }
-    Err(error::service_unavailable())
+    let plan = || async {
+        let key = changeable_here(context, id)?;
+        Ok(Some(set_attributes(&key.record, change(&key)?)))
+    };
+    // If the key is deleted meanwhile, the SDK's retry gets the error that names it.
+    context.update_catalog(plan, |_| error::service_unavailable()).await
 }
 
 /// Executes a command whose answer is not needed. `kind` names its resource in an error.

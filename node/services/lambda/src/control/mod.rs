@@ -6,7 +6,6 @@ use api_lambda::{Done, errors};
 use api_wire::error::{ApiError, service_unavailable};
 use api_wire::page::{self, List};
 use node_core::routing::catalog::View;
-use node_core::service::change_attributes;
 use node_core::service::random_id;
 
 use crate::Context;
@@ -55,8 +54,7 @@ async fn change(
     name: &FunctionName,
     edit: impl Fn(&mut Function) -> Result<()> + Sync,
 ) -> Result<Function> {
-    change_attributes::edit(context, &name.key, &|| name.not_found(), &edit, Function::attributes)
-        .await
+    context.edit(&name.key, &|| name.not_found(), &edit, Function::attributes).await
 }
 
 /// Replaces a revision, if it is the one that the caller expects.

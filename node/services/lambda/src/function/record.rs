@@ -7,7 +7,7 @@ use std::sync::{Arc, OnceLock};
 
 use node_core::access::Target;
 use node_core::routing::catalog::Resource;
-use node_core::service::change_attributes::Attributes;
+use node_core::service::update::Attributes;
 use node_shared::code::CODE_IDS;
 use raft::command::catalog::{ResourceRecord, ResourceType};
 use serde::{Deserialize, Serialize};

@@ -16,8 +16,11 @@ use api_wire::timestamp::Timestamp;
 use node_core::access::{Keys, Target};
 use node_core::service::client::unexpected_reply;
 use node_core::service::random_id;
+use node_core::service::update::set_attributes;
+use parking_lot::Mutex;
 use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceType, SetAttributes,
+    CatalogAnswer, CatalogOp, CatalogRejection, CreateResource, RejectionReason, ResourceRecord,
+    ResourceType,
 };
 
 use super::record::{self, Mapping, Source, Start};
@@ -28,8 +31,6 @@ use crate::function::{self, FunctionName};
 
 /// As on AWS, whatever `MaxItems` is.
 const PAGE_MAX: u32 = 100;
-/// The most attempts at an update that conflicts with concurrent changes.
-const ATTEMPTS_MAX: usize = 8;
 
 type Reply = Result<EventSourceMappingConfiguration, ApiError>;
 
@@ -55,30 +56,37 @@ pub(crate) async fn create_event_source_mapping(
         ..CreateResource::default()
     };
     // The catalog answers a retry with the mapping of the first attempt.
-    let stored = store(context, &mapping, CatalogOp::CreateResource(command)).await?;
-    Ok(settings::describe(stored.ok_or_else(error::service_unavailable)?, "Creating", None))
+    match context.catalog_answer(CatalogOp::CreateResource(command)).await? {
+        CatalogAnswer::Resource(record) => {
+            Ok(settings::describe(parse(&record)?, "Creating", None))
+        }
+        CatalogAnswer::Rejected(why) => Err(rejected(&mapping, &why)),
+        other => Err(unexpected_reply(&other)),
+    }
 }
 
 pub(crate) async fn update_event_source_mapping(
     context: &Context<'_>,
     input: UpdateEventSourceMappingInput,
 ) -> Reply {
-    for _ in 0..ATTEMPTS_MAX {
-        let (mut mapping, version) = find(context, &input.uuid).await?;
-        let state = match (mapping.enabled, input.enabled) {
-            (false, Some(true)) => "Enabling",
-            (true, Some(false)) => "Disabling",
-            _ => "Updating",
-        };
+    let (before, _) = find(context, &input.uuid).await?;
+    let state = match (before.enabled, input.enabled) {
+        (false, Some(true)) => "Enabling",
+        (true, Some(false)) => "Disabling",
+        _ => "Updating",
+    };
+    // The error for a duplicate names the new function.
+    let planned = Mutex::new(before);
+    let plan = || async {
+        let (mut mapping, record) = find(context, &input.uuid).await?;
         mapping.modified_ms = now_ms(context)?;
         change(context, &mut mapping, &input).await?;
-        let command =
-            SetAttributes { key: Some(mapping.key()), changes: mapping.attributes(), version };
-        if let Some(stored) = store(context, &mapping, CatalogOp::SetAttributes(command)).await? {
-            return Ok(describe(context, stored, Some(state)).await);
-        }
-    }
-    Err(api_lambda::errors::throttled())
+        let command = set_attributes(&record, mapping.attributes());
+        *planned.lock() = mapping;
+        Ok(Some(command))
+    };
+    let record = context.update_catalog(plan, |why| rejected(&planned.lock(), why)).await?;
+    Ok(describe(context, parse(&record)?, Some(state)).await)
 }
 
 pub(crate) async fn delete_event_source_mapping(
@@ -214,21 +222,15 @@ fn check_queue(
     Ok(())
 }
 
-/// Commits a mapping. Returns `None` if its record has changed since it was read.
-async fn store(
-    context: &Context<'_>,
-    mapping: &Mapping,
-    op: CatalogOp,
-) -> Result<Option<Mapping>, ApiError> {
-    match context.catalog_answer(op).await? {
-        CatalogAnswer::Resource(record) => Ok(Mapping::of(&record)),
-        CatalogAnswer::Rejected(rejection) => match rejection.reason() {
-            RejectionReason::ResourceChanged => Ok(None),
-            RejectionReason::NoSuchResource => Err(missing()),
-            RejectionReason::ResourceDiffers => Err(duplicate(mapping, &rejection.subject)),
-            _ => Err(unexpected_reply(&rejection)),
-        },
-        other => Err(unexpected_reply(&other)),
+fn parse(record: &ResourceRecord) -> Result<Mapping, ApiError> {
+    Mapping::of(record).ok_or_else(|| unexpected_reply(record))
+}
+
+fn rejected(mapping: &Mapping, why: &CatalogRejection) -> ApiError {
+    match why.reason() {
+        RejectionReason::NoSuchResource => missing(),
+        RejectionReason::ResourceDiffers => duplicate(mapping, &why.subject),
+        _ => unexpected_reply(why),
     }
 }
 
@@ -245,12 +247,12 @@ async fn describe(
     settings::describe(mapping, transition.unwrap_or(state), result)
 }
 
-/// One of the caller's mappings, and the version of its record.
-async fn find(context: &Context<'_>, uuid: &str) -> Result<(Mapping, u64), ApiError> {
+/// One of the caller's mappings, and its record.
+async fn find(context: &Context<'_>, uuid: &str) -> Result<(Mapping, ResourceRecord), ApiError> {
     context.catch_up().await?;
     let found = context.backend.catalog.read(|catalog| {
         let record = catalog.resource(&record::key_of(context, uuid))?;
-        Some((Mapping::of(record)?, record.version))
+        Some((Mapping::of(record)?, record.clone()))
     });
     found.ok_or_else(missing)
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use api_wire::arn::Arn;
 use node_core::service::Request;
-use node_core::service::change_attributes::Attributes;
+use node_core::service::update::Attributes;
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 use serde::{Deserialize, Serialize};
 

@@ -17,7 +17,7 @@ use api_wire::error::{self, ApiError};
 use api_wire::types::MessageId;
 use bytes::Bytes;
 use node_core::service::create::create_once_free;
-use node_core::service::{change_attributes, random_id};
+use node_core::service::random_id;
 use prost::Message;
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceKey, ResourceType,
@@ -155,10 +155,8 @@ pub(super) async fn set_platform_application_attributes(
 ) -> Result<set_platform_application_attributes::Output> {
     let key = application_key(&input.application);
     let missing = errors::application_does_not_exist;
-    change_attributes::change::<PlatformApplication>(context, &key, missing, |application| {
-        Ok(input.change()?.apply_to(&application.record.attributes))
-    })
-    .await?;
+    let change = |view: &ApplicationView| Ok(input.change()?.apply_to(&view.record.attributes));
+    context.update(&key, missing, change).await?;
     Ok(set_platform_application_attributes::Output {})
 }
 

@@ -18,7 +18,7 @@ use api_sns::sms::{
 };
 use api_wire::error;
 use api_wire::types::MessageId;
-use node_core::service::{change_attributes, fresh_invocation};
+use node_core::service::fresh_invocation;
 use raft::command::items::{Phone, ReadItems, TextItemKind};
 
 use super::companions::find_or_make;
@@ -128,10 +128,9 @@ pub(super) async fn set_sms_attributes(
     let key = view.record.key.clone().unwrap_or_default();
     // The resource is never deleted.
     let missing = error::service_unavailable;
-    change_attributes::change::<TextMessages>(context, &key, missing, |view| {
-        Ok(input.change.clone().apply_to(&view.record.attributes))
-    })
-    .await?;
+    let change =
+        |view: &TextMessagesView| Ok(input.change.clone().apply_to(&view.record.attributes));
+    context.update(&key, missing, change).await?;
     Ok(set_sms_attributes::Output {})
 }
 

@@ -6,8 +6,8 @@ use api_sns::endpoint::{Endpoint, Protocol};
 use api_sns::platform::EndpointRef;
 use api_sns::subscription_attributes::{CREATED_FUNCTION, SubscriptionSettings};
 use api_sns::{confirm_subscription, errors, subscribe, unsubscribe};
-use node_core::service::change_attributes::Attributes;
 use node_core::service::functions::Location;
+use node_core::service::update::Attributes;
 use raft::command::topic::{
     Confirm, DeliveryKind, Subscribe, Subscription, TopicAnswer, TopicOp, TopicRejection,
     Unsubscribe,

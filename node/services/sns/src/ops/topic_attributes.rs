@@ -8,7 +8,7 @@ use api_sns::{
     put_data_protection_policy, remove_permission, set_topic_attributes,
 };
 use api_wire::timestamp::Timestamp;
-use node_core::service::change_attributes::{self, Attributes};
+use node_core::service::update::Attributes;
 use raft::command::topic::{List, TopicOp};
 
 use super::{Context, Result, ask_topic, current_topic, read_subscriptions};
@@ -105,8 +105,7 @@ pub(super) async fn put_data_protection_policy(
 async fn change_topic(
     context: &Context<'_>,
     topic: &TopicRef,
-    change: impl Fn(&TopicView) -> Result<Attributes>,
+    change: impl Fn(&TopicView) -> Result<Attributes> + Sync,
 ) -> Result<()> {
-    let missing = errors::topic_does_not_exist;
-    change_attributes::change(context, &topic_key(topic), missing, change).await
+    context.update(&topic_key(topic), errors::topic_does_not_exist, change).await
 }

@@ -8,15 +8,13 @@ use api_sqs::{Done, set_queue_attributes};
 use api_wire::error;
 use futures::future::join_all;
 use node_core::routing::catalog::Partition;
-use raft::command::catalog::{CatalogAnswer, CatalogOp, RejectionReason, SetAttributes};
+use node_core::service::update::set_attributes;
 use raft::command::queue::QueueOp;
 use raft::peers::pb::CountsReply;
 
-use super::{Context, Result, ask_partition, current_queue, rejections, unexpected_reply};
+use super::{Context, Result, ask_partition, current_queue, find_queue, rejections};
 use crate::view::QueueViewExt;
 
-/// Maximum number of attempts when the queue is modified concurrently.
-const ATTEMPTS_MAX: usize = 8;
 /// Timeout for sending new settings to a partition.
 const TELLING_MAX: Duration = Duration::from_secs(1);
 
@@ -54,35 +52,22 @@ pub(super) async fn set_queue_attributes(
     context: &Context<'_>,
     input: set_queue_attributes::Input,
 ) -> Result<Done> {
-    for _ in 0..ATTEMPTS_MAX {
-        let queue = current_queue(context, &input.queue).await?;
-        let command = SetAttributes {
-            key: queue.record.key.clone(),
-            changes: input.changes.clone().apply_to(&queue.record.attributes)?,
-            version: queue.record.version,
-        };
-        let op = CatalogOp::SetAttributes(command);
-        match context.catalog_answer(op).await? {
-            CatalogAnswer::Rejected(rejection)
-                if rejection.reason() == RejectionReason::ResourceChanged => {}
-            CatalogAnswer::Rejected(rejection) => {
-                return Err(rejections::of_attributes(&rejection, input.redrive_policy.as_deref()));
-            }
-            CatalogAnswer::Resource(_) => {
-                tell_partitions(context, &input.queue).await;
-                return Ok(Done {});
-            }
-            other => return Err(unexpected_reply(&other)),
-        }
-    }
-    Err(error::service_unavailable())
+    let plan = || async {
+        let queue = find_queue(context, &input.queue).await?;
+        let changes = input.changes.clone().apply_to(&queue.record.attributes)?;
+        Ok(Some(set_attributes(&queue.record, changes)))
+    };
+    let redrive_policy = input.redrive_policy.as_deref();
+    context.update_catalog(plan, |why| rejections::of_attributes(why, redrive_policy)).await?;
+    tell_partitions(context, &input.queue).await;
+    Ok(Done {})
 }
 
 /// Sends the new settings to all partitions now, rather than with their next commands. A shorter
 /// delay must wake waiters earlier, and a longer retention must apply before messages expire. An
 /// unreachable partition gets the settings with its next command.
 async fn tell_partitions(context: &Context<'_>, queue: &QueueRef) {
-    let Ok(queue) = current_queue(context, queue).await else {
+    let Ok(queue) = find_queue(context, queue).await else {
         return;
     };
     let tell = queue.partitions.iter().map(async |partition| {

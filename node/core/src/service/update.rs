@@ -1,0 +1,195 @@
+//! The read-modify-write of the catalog, which all services use.
+//!
+//! A plan reads the local catalog, and returns a command that names the versions that it read. The
+//! catalog rejects the command if one of them has changed. Then the plan runs again, until the
+//! request's timeout.
+
+use std::collections::BTreeMap;
+use std::future::ready;
+use std::time::Duration;
+
+use api_wire::error::{self, ApiError};
+use bytes::Bytes;
+use futures::FutureExt;
+use futures::future::BoxFuture;
+use raft::command::catalog::{
+    CatalogAnswer, CatalogOp, CatalogRejection, RejectionReason, ResourceKey, ResourceRecord,
+    SetAttributes,
+};
+use raft::env::Backoff;
+use tokio::time::Instant;
+
+use super::client::unexpected_reply;
+use super::{Backend, Request};
+use crate::routing::catalog::{Resource, View};
+
+/// The longest pauses after conflicts. The actual pause is a random part of that.
+const CONFLICT_PAUSE: Backoff = Backoff::new(Duration::from_millis(4), Duration::from_millis(200));
+
+/// The attributes of a resource, by name.
+pub type Attributes = BTreeMap<String, String>;
+
+type Result<T> = std::result::Result<T, ApiError>;
+type Plan<'a> = Box<dyn Fn() -> BoxFuture<'a, Result<Option<CatalogOp>>> + Send + Sync + 'a>;
+type Rejected<'a> = Box<dyn Fn(&CatalogRejection) -> ApiError + Send + Sync + 'a>;
+
+impl Request<'_> {
+    /// Replaces a resource's attributes by those that `change` returns. `missing` is the error if
+    /// the resource does not exist. See [`Request::update_catalog`] for the guarantees.
+    pub async fn update<R: Resource>(
+        &self,
+        key: &ResourceKey,
+        missing: impl Fn() -> ApiError + Sync,
+        change: impl Fn(&View<R>) -> Result<Attributes> + Sync,
+    ) -> Result<()> {
+        let plan = || -> Result<_> {
+            let view = self.backend.catalog.resource_here::<R>(key).ok_or_else(&missing)?;
+            let changes = difference(view.record.attributes.clone(), change(&view)?);
+            Ok(Some(set_attributes(&view.record, changes)))
+        };
+        let updated = self.update_catalog(
+            || ready(plan()),
+            |why| match why.reason() {
+                RejectionReason::NoSuchResource => missing(),
+                _ => unexpected_reply(why),
+            },
+        );
+        updated.await.map(drop)
+    }
+
+    /// Like [`Request::update`], but edits the parsed resource, and returns it as the call left it.
+    pub async fn edit<R: Resource + Clone>(
+        &self,
+        key: &ResourceKey,
+        missing: &(dyn Fn() -> ApiError + Sync),
+        edit: &(dyn Fn(&mut R) -> Result<()> + Sync),
+        attributes: fn(&R) -> Attributes,
+    ) -> Result<R> {
+        let plan = || -> Result<_> {
+            let before = self.backend.catalog.resource_here::<R>(key).ok_or_else(missing)?;
+            let mut after = R::clone(&before);
+            edit(&mut after)?;
+            let changes = difference(attributes(&before), attributes(&after));
+            Ok(Some(set_attributes(&before.record, changes)))
+        };
+        // A rejection means that the resource, or one that it refers to, was deleted meanwhile.
+        let updated = self.update_catalog(|| ready(plan()), |_| error::service_unavailable());
+        Ok(R::parse(&updated.await?))
+    }
+
+    /// Commits the command that `plan` returns, and returns the record in the catalog's answer. If
+    /// the plan has no command, nothing changes and the record is empty. `rejected` converts all
+    /// rejections but conflicts.
+    ///
+    /// - The plan sees all changes that were acknowledged before the call. It may run many times.
+    /// - An SDK's retry gets the record of the attempt that was applied, whatever the plan says
+    ///   then. So a call may use this only once.
+    /// - The caller's next request on this node sees the change.
+    ///
+    /// # Errors
+    /// Those of `plan` and `rejected`. The service's throttling error if conflicts last until the
+    /// request's timeout.
+    pub fn update_catalog<'a, F: Future<Output = Result<Option<CatalogOp>>> + Send + 'a>(
+        &'a self,
+        plan: impl Fn() -> F + Send + Sync + 'a,
+        rejected: impl Fn(&CatalogRejection) -> ApiError + Send + Sync + 'a,
+    ) -> BoxFuture<'a, Result<ResourceRecord>> {
+        let invocation = self.invocation_for("update");
+        self.commit(invocation, Box::new(move || plan().boxed()), Box::new(rejected))
+    }
+
+    /// Like [`Request::update_catalog`], but does not recognise retries, so a call may use it many
+    /// times. The plan must have no command once its change is applied, or its resource is
+    /// deleted.
+    pub fn update_catalog_idempotently<'a>(
+        &'a self,
+        plan: &'a (dyn Fn() -> Result<Option<CatalogOp>> + Sync),
+    ) -> BoxFuture<'a, Result<ResourceRecord>> {
+        let plan = Box::new(move || ready(plan()).boxed());
+        self.commit(Bytes::new(), plan, Box::new(|why| unexpected_reply(why)))
+    }
+
+    /// The loop. It has no generics, so that it is compiled once.
+    fn commit<'a>(
+        &'a self,
+        invocation: Bytes,
+        plan: Plan<'a>,
+        rejected: Rejected<'a>,
+    ) -> BoxFuture<'a, Result<ResourceRecord>> {
+        Box::pin(async move {
+            let mut pauses = ConflictPauses::new(self.backend);
+            loop {
+                self.catch_up().await?;
+                let planned = plan().await;
+                // This comes after the plan, which may have failed on an earlier attempt's change.
+                let catalog = &self.backend.catalog;
+                if let Some(first) = catalog.read(|c| c.remembered_record(&invocation).cloned()) {
+                    return Ok(first);
+                }
+                let Some(op) = planned? else {
+                    return Ok(ResourceRecord::default());
+                };
+                match self.catalog_answer_to(invocation.clone(), op).await? {
+                    CatalogAnswer::Resource(record) => {
+                        return self.catch_up().await.map(|()| record);
+                    }
+                    CatalogAnswer::Rejected(why) if is_conflict(&why, &invocation) => {}
+                    CatalogAnswer::Rejected(why) => return Err(rejected(&why)),
+                    other => return Err(unexpected_reply(&other)),
+                }
+                if !pauses.wait().await {
+                    return Err(self.call.framing.throttled());
+                }
+            }
+        })
+    }
+}
+
+/// Whether the plan should run again. It can also judge a deletion, unless the catalog remembers
+/// that rejection under the idempotency key.
+fn is_conflict(why: &CatalogRejection, invocation: &[u8]) -> bool {
+    why.reason() == RejectionReason::ResourceChanged
+        || (why.reason() == RejectionReason::NoSuchResource && invocation.is_empty())
+}
+
+/// Paces the attempts at one change: random pauses that grow, until the timeout of requests.
+pub struct ConflictPauses<'a> {
+    backend: &'a Backend,
+    until: Instant,
+    longest: Duration,
+}
+
+impl<'a> ConflictPauses<'a> {
+    /// Starts the timeout.
+    pub fn new(backend: &'a Backend) -> Self {
+        let until = Instant::now() + backend.limits.timeout;
+        ConflictPauses { backend, until, longest: Duration::ZERO }
+    }
+
+    /// Pauses after a conflict. Returns false at once if the time is up.
+    pub async fn wait(&mut self) -> bool {
+        if Instant::now() >= self.until {
+            return false;
+        }
+        self.longest = CONFLICT_PAUSE.next(self.longest);
+        let percent = (self.backend.env.random.next_u64() % 100) as u32;
+        tokio::time::sleep(self.longest * percent / 100).await;
+        true
+    }
+}
+
+/// The command that changes attributes, unless the record has changed since it was read.
+pub fn set_attributes(record: &ResourceRecord, changes: Attributes) -> CatalogOp {
+    let (key, version) = (record.key.clone(), record.version);
+    CatalogOp::SetAttributes(SetAttributes { key, changes, version })
+}
+
+/// The changes that turn `before` into `after`. An empty value removes an attribute.
+pub fn difference(before: Attributes, mut after: Attributes) -> Attributes {
+    for (name, value) in before {
+        if *after.entry(name.clone()).or_default() == value {
+            after.remove(&name);
+        }
+    }
+    after
+}
