@@ -58,8 +58,13 @@ pub fn with(existing: &Tags, new: &Tags) -> Result<Tags, ApiError> {
     tags.extend(new.clone());
     match tags.len() {
         ..=TAGS_MAX => Ok(tags),
-        _ => Err(errors::too_many_tags(TAGS_MAX)),
+        _ => Err(too_many()),
     }
+}
+
+/// The error for a resource that would have more than [`TAGS_MAX`] tags.
+pub fn too_many() -> ApiError {
+    errors::too_many_tags(TAGS_MAX)
 }
 
 impl ListTagsForStreamOutput {

@@ -39,6 +39,7 @@ mod internal_call;
 mod management;
 mod request;
 mod streaming;
+mod tags;
 pub mod update;
 
 pub use address::Addresses;
@@ -54,6 +55,7 @@ pub(crate) use management::ManagementCall;
 pub(crate) use request::invocation;
 pub use request::{Call, Operation, Request, Waited, fresh_invocation, random_id};
 pub use streaming::{Arrival, BodyReader, StreamingService};
+pub use tags::Taggable;
 
 /// The response to a request, once it is ready.
 pub type Responding<'a> = BoxFuture<'a, Response<Body>>;

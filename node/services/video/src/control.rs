@@ -8,15 +8,13 @@ use api_wire::tags::{self, Pass, Rule};
 use api_wire::timestamp::Timestamp;
 use node_core::routing::catalog::Resource;
 use node_core::sealing::Encryption;
+use node_core::service::Taggable;
 use node_core::service::client::unexpected_reply;
 use node_core::service::create::create_once_free;
-use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, CreateResource, RecordRead, RejectionReason, ResourceRecord,
-    TagResource, Transaction, UntagResource,
-};
+use raft::command::catalog::{CatalogOp, CreateResource, RecordRead, ResourceRecord, Transaction};
 
 use crate::store::Store;
-use crate::streams::{self, KEY_ERRORS, Settings, StreamRef, VERSION};
+use crate::streams::{self, KEY_ERRORS, Settings, StreamRef, VERSION, VideoStream};
 use crate::{Context, Result};
 
 const RETENTION_HOURS_MAX: u32 = 87_600;
@@ -175,10 +173,8 @@ pub(crate) async fn tag_stream(
     context: &Context<'_>,
     input: TagStreamInput,
 ) -> Result<TagStreamOutput> {
-    let key = streams::current(context, &input).await?.record.key.clone();
-    let tags = tags::check(TAG_RULES, input.tags, "")?;
-    let tag = TagResource { key, tags, tags_max: TAGS_MAX };
-    execute(context, CatalogOp::TagResource(tag)).await?;
+    let stream = streams::current(context, &input).await?;
+    taggable(&stream).tag(context, tags::check(TAG_RULES, input.tags, "")?).await?;
     Ok(TagStreamOutput {})
 }
 
@@ -186,9 +182,8 @@ pub(crate) async fn untag_stream(
     context: &Context<'_>,
     input: UntagStreamInput,
 ) -> Result<UntagStreamOutput> {
-    let key = streams::current(context, &input).await?.record.key.clone();
-    let tag_keys = input.tag_key_list;
-    execute(context, CatalogOp::UntagResource(UntagResource { key, tag_keys })).await?;
+    let stream = streams::current(context, &input).await?;
+    taggable(&stream).untag(context, input.tag_key_list).await?;
     Ok(UntagStreamOutput {})
 }
 
@@ -219,19 +214,14 @@ fn describe(record: &ResourceRecord) -> StreamInfo {
     }
 }
 
-async fn execute(context: &Context<'_>, op: CatalogOp) -> Result<()> {
-    let CatalogAnswer::Rejected(rejection) = context.catalog_answer(op).await? else {
-        // The caller's next call on this node must see the change.
-        return context.catch_up().await;
-    };
-    Err(match rejection.reason() {
-        RejectionReason::NoSuchResource => errors::stream_not_found(),
-        RejectionReason::TooManyTags => {
-            let message = format!("A stream can have at most {TAGS_MAX} tags.");
-            ApiError::new(&specs::TAGS_PER_RESOURCE_EXCEEDED_LIMIT, message)
-        }
-        _ => unexpected_reply(&rejection),
-    })
+fn taggable(stream: &VideoStream) -> Taggable {
+    let too_many = format!("A stream can have at most {TAGS_MAX} tags.");
+    Taggable {
+        key: stream.record.key.clone().unwrap_or_default(),
+        tags_max: TAGS_MAX,
+        too_many: ApiError::new(&specs::TAGS_PER_RESOURCE_EXCEEDED_LIMIT, too_many),
+        missing: errors::stream_not_found(),
+    }
 }
 
 fn new_version(context: &Context<'_>) -> String {

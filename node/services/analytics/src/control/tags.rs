@@ -4,10 +4,7 @@ use api_analytics::errors::invalid;
 use api_analytics::*;
 use api_wire::error::ApiError;
 use api_wire::tags::{self, Pass, Rule, Tags};
-use node_core::service::Request;
-use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, RejectionReason, TagResource, UntagResource,
-};
+use node_core::service::{Request, Taggable};
 
 use crate::{Context, Result, record, store};
 
@@ -15,12 +12,9 @@ const TAGS_MAX: u32 = 50;
 
 pub(crate) async fn tag_resource(context: &Context<'_>, input: TagResourceInput) -> Result<Done> {
     let name = name_in(context, &input.resource_arn)?;
-    let command = TagResource {
-        key: store::current(context, name).await?.record.key.clone(),
-        tags: check(&input.tags)?,
-        tags_max: TAGS_MAX,
-    };
-    apply(context, name, CatalogOp::TagResource(command)).await
+    // A missing application is reported before invalid tags.
+    store::current(context, name).await?;
+    taggable(context, name).tag(context, check(&input.tags)?).await.map(|()| Done {})
 }
 
 pub(crate) async fn untag_resource(
@@ -28,20 +22,16 @@ pub(crate) async fn untag_resource(
     input: UntagResourceInput,
 ) -> Result<Done> {
     let name = name_in(context, &input.resource_arn)?;
-    let command = UntagResource {
-        key: store::current(context, name).await?.record.key.clone(),
-        tag_keys: input.tag_keys,
-    };
-    apply(context, name, CatalogOp::UntagResource(command)).await
+    taggable(context, name).untag(context, input.tag_keys).await.map(|()| Done {})
 }
 
 pub(crate) async fn list_tags_for_resource(
     context: &Context<'_>,
     input: ListTagsForResourceInput,
 ) -> Result<ListTagsForResourceOutput> {
-    let application = store::current(context, name_in(context, &input.resource_arn)?).await?;
+    let tags = taggable(context, name_in(context, &input.resource_arn)?).list(context).await?;
     let tag = |(key, value)| Tag { key, value: Some(value) };
-    let tags = Some(application.record.tags.clone().into_iter().map(tag).collect());
+    let tags = Some(tags.into_iter().map(tag).collect());
     Ok(ListTagsForResourceOutput { tags })
 }
 
@@ -66,14 +56,9 @@ pub(super) fn check(given: &[Tag]) -> Result<Tags> {
     tags::check(&[RULES], given, "")
 }
 
-async fn apply(context: &Context<'_>, name: &str, op: CatalogOp) -> Result<Done> {
-    let CatalogAnswer::Rejected(rejection) = context.catalog_answer(op).await? else {
-        return Ok(Done {});
-    };
-    Err(match rejection.reason() {
-        RejectionReason::TooManyTags => too_many(),
-        _ => store::missing(name),
-    })
+fn taggable(context: &Context<'_>, name: &str) -> Taggable {
+    let key = store::key(&context.call.caller, name);
+    Taggable { key, tags_max: TAGS_MAX, too_many: too_many(), missing: store::missing(name) }
 }
 
 fn too_many() -> ApiError {

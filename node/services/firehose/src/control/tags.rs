@@ -5,13 +5,11 @@ use api_firehose::*;
 use api_wire::error::ApiError;
 use api_wire::page;
 use api_wire::tags::{self, Pass, Rule, Tags};
-use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, RejectionReason, TagResource, UntagResource,
-};
+use node_core::service::Taggable;
 
 use super::{Result, checks, current};
 use crate::Context;
-use crate::stored::Stored;
+use crate::stored::{self, Stored};
 
 const TAGS_MAX: u32 = 50;
 
@@ -24,24 +22,22 @@ pub(crate) async fn tag_delivery_stream(
     if tags.contains_key(Settings::FORMAT_TAG) {
         checks::format(context, Stored::read(&record)?.settings, &tags)?;
     }
-    let command = TagResource { key: record.key, tags, tags_max: TAGS_MAX };
-    execute(context, &input.delivery_stream_name, CatalogOp::TagResource(command)).await
+    taggable(context, &input.delivery_stream_name).tag(context, tags).await.map(|()| Done {})
 }
 
 pub(crate) async fn untag_delivery_stream(
     context: &Context<'_>,
     input: UntagDeliveryStreamInput,
 ) -> Result {
-    let key = current(context, &input.delivery_stream_name).await?.key;
-    let command = UntagResource { key, tag_keys: input.tag_keys };
-    execute(context, &input.delivery_stream_name, CatalogOp::UntagResource(command)).await
+    let stream = taggable(context, &input.delivery_stream_name);
+    stream.untag(context, input.tag_keys).await.map(|()| Done {})
 }
 
 pub(crate) async fn list_tags_for_delivery_stream(
     context: &Context<'_>,
     input: ListTagsForDeliveryStreamInput,
 ) -> Result<ListTagsForDeliveryStreamOutput> {
-    let all = current(context, &input.delivery_stream_name).await?.tags.into_iter();
+    let all = taggable(context, &input.delivery_stream_name).list(context).await?.into_iter();
     let later = all.filter(|(key, _)| Some(key) > input.exclusive_start_tag_key.as_ref());
     let tags = later.map(|(key, value)| Tag { key, value: Some(value) });
     let (tags, has_more_tags) = page::take(tags, input.limit.unwrap_or(TAGS_MAX) as usize);
@@ -55,14 +51,12 @@ pub(super) fn by_key(given: Vec<Tag>) -> Result<Tags> {
     tags::check(&[RULES], pairs, "")
 }
 
-async fn execute(context: &Context<'_>, name: &str, op: CatalogOp) -> Result {
-    let CatalogAnswer::Rejected(rejection) = context.catalog_answer(op).await? else {
-        return Ok(Done {});
-    };
-    Err(match rejection.reason() {
-        RejectionReason::TooManyTags => {
-            ApiError::new(&specs::LIMIT_EXCEEDED, format!("A stream has at most {TAGS_MAX} tags."))
-        }
-        _ => errors::not_found(&context.call.caller, name),
-    })
+fn taggable(context: &Context<'_>, name: &str) -> Taggable {
+    let too_many = format!("A stream has at most {TAGS_MAX} tags.");
+    Taggable {
+        key: stored::key(&context.call.caller, name),
+        tags_max: TAGS_MAX,
+        too_many: ApiError::new(&specs::LIMIT_EXCEEDED, too_many),
+        missing: errors::not_found(&context.call.caller, name),
+    }
 }

@@ -7,11 +7,9 @@ use api_kinesis::{
     ListTagsForStreamInput, ListTagsForStreamOutput, OnResource, OnStream, PutResourcePolicyInput,
     RemoveTagsFromStreamInput, Resource, StreamRef, TagResourceInput, UntagResourceInput, errors,
 };
-use node_core::service::client::unexpected_reply;
+use node_core::service::Taggable;
 use node_streams::{StreamView, StreamViewExt, stream_key};
-use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, ConsumerRecord, TagResource, UntagResource,
-};
+use raft::command::catalog::ConsumerRecord;
 
 use super::change::{Change, change_stream};
 use super::settings::change_settings;
@@ -36,8 +34,8 @@ pub(super) async fn list_tags_for_stream(
     context: &Context<'_>,
     input: OnStream<ListTagsForStreamInput>,
 ) -> Result<ListTagsForStreamOutput> {
-    let view = current_stream(context, &input.stream).await?;
-    Ok(ListTagsForStreamOutput::new(&input.request, &view.record.tags))
+    let tags = taggable(&input.stream).list(context).await?;
+    Ok(ListTagsForStreamOutput::new(&input.request, &tags))
 }
 
 pub(super) async fn tag_resource(
@@ -163,14 +161,7 @@ async fn change_consumer(
 }
 
 async fn tag_stream(context: &Context<'_>, stream: &StreamRef, new: Tags) -> Result<Done> {
-    let view = current_stream(context, stream).await?;
-    tags::with(&view.record.tags, &new)?;
-    let tag = CatalogOp::TagResource(TagResource {
-        key: Some(stream_key(stream)),
-        tags: new,
-        tags_max: tags::TAGS_MAX as u32,
-    });
-    done_by_catalog(context, stream, tag).await
+    taggable(stream).tag(context, new).await.map(|()| Done {})
 }
 
 async fn untag_stream(
@@ -178,14 +169,14 @@ async fn untag_stream(
     stream: &StreamRef,
     tag_keys: Vec<String>,
 ) -> Result<Done> {
-    let untag = CatalogOp::UntagResource(UntagResource { key: Some(stream_key(stream)), tag_keys });
-    done_by_catalog(context, stream, untag).await
+    taggable(stream).untag(context, tag_keys).await.map(|()| Done {})
 }
 
-async fn done_by_catalog(context: &Context<'_>, stream: &StreamRef, op: CatalogOp) -> Result<Done> {
-    match context.catalog_answer(op).await? {
-        CatalogAnswer::Done(_) => Ok(Done {}),
-        CatalogAnswer::Rejected(_) => Err(errors::stream_not_found(stream)),
-        other => Err(unexpected_reply(&other)),
+fn taggable(stream: &StreamRef) -> Taggable {
+    Taggable {
+        key: stream_key(stream),
+        tags_max: tags::TAGS_MAX as u32,
+        too_many: tags::too_many(),
+        missing: errors::stream_not_found(stream),
     }
 }

@@ -4,13 +4,15 @@ use std::collections::BTreeMap;
 
 use api_kms::*;
 use api_wire::error::{ApiError, internal_failure};
+use node_core::service::client::unexpected_reply;
 use node_core::service::create::create_once_free;
 use raft::command::catalog::{
-    CatalogOp, CreateResource, ResourceRecord, ResourceType, SetAttributes,
+    CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceRecord, ResourceType,
+    SetAttributes,
 };
 use raft::types::Millis;
 
-use super::{Context, Page, Result, changeable, current, date, execute, key_error, key_ref, own};
+use super::{Context, Page, Result, changeable, current, date, key_error, key_ref, own};
 use crate::key::{self, attributes};
 use crate::store::{MANAGED_ALIASES, TARGET};
 
@@ -43,14 +45,14 @@ pub(super) async fn update_alias(context: &Context<'_>, input: UpdateAliasInput)
         changes: attributes([(TARGET, &id)]),
         version: 0,
     };
-    execute(context, "Alias", CatalogOp::SetAttributes(set)).await
+    execute(context, CatalogOp::SetAttributes(set)).await
 }
 
 pub(super) async fn delete_alias(context: &Context<'_>, input: DeleteAliasInput) -> Result<Done> {
     checks::alias_name(&input.alias_name)?;
     context.catch_up().await?;
     let place = own(context, ResourceType::KeyAlias, &input.alias_name);
-    execute(context, "Alias", CatalogOp::DeleteResource(place)).await
+    execute(context, CatalogOp::DeleteResource(place)).await
 }
 
 pub(super) async fn list_aliases(
@@ -90,6 +92,17 @@ pub(super) async fn list_aliases(
         aliases: Some(aliases),
         truncated: Some(next_marker.is_some()),
         next_marker,
+    })
+}
+
+/// Executes a command on an alias.
+async fn execute(context: &Context<'_>, op: CatalogOp) -> Result<Done> {
+    let CatalogAnswer::Rejected(rejection) = context.catalog_answer(op).await? else {
+        return Ok(Done {});
+    };
+    Err(match rejection.reason() {
+        RejectionReason::NoSuchResource => errors::not_found("Alias", &rejection.subject),
+        _ => unexpected_reply(&rejection),
     })
 }
 

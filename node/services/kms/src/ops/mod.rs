@@ -1,15 +1,12 @@
 //! The handlers, and what they share: finding a key, changing it, and pages.
 
-use api_kms::{KeyName, KeyRef, errors, specs};
+use api_kms::{KeyName, KeyRef, specs};
 use api_wire::error::{self, ApiError};
 use api_wire::page::{self, List};
 use api_wire::timestamp::Timestamp;
 use node_core::keys::KeyError;
-use node_core::service::client::unexpected_reply;
 use node_core::service::update::{Attributes, set_attributes};
-use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, RejectionReason, ResourceKey, ResourceRecord, ResourceType,
-};
+use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 use raft::types::Millis;
 
 use crate::Kms;
@@ -88,18 +85,6 @@ async fn update(
     };
     // If the key is deleted meanwhile, the SDK's retry gets the error that names it.
     context.update_catalog(plan, |_| error::service_unavailable()).await
-}
-
-/// Executes a command whose answer is not needed. `kind` names its resource in an error.
-async fn execute(context: &Context<'_>, kind: &str, op: CatalogOp) -> Result<api_kms::Done> {
-    let CatalogAnswer::Rejected(rejection) = context.catalog_answer(op).await? else {
-        return Ok(api_kms::Done {});
-    };
-    Err(match rejection.reason() {
-        RejectionReason::NoSuchResource => errors::not_found(kind, &rejection.subject),
-        RejectionReason::TooManyTags => errors::too_many_tags(),
-        _ => unexpected_reply(&rejection),
-    })
 }
 
 fn key_error(error: KeyError) -> ApiError {

@@ -1,29 +1,21 @@
 //! The tags of keys.
 
 use api_kms::*;
-use raft::command::catalog::{CatalogOp, TagResource, UntagResource};
+use node_core::service::Taggable;
 
-use super::{Context, Page, Result, changeable, current, execute, key_error};
+use super::{Context, Page, Result, changeable, current, key_error};
 
 pub(super) async fn tag_resource(context: &Context<'_>, input: TagResourceInput) -> Result<Done> {
-    let key = changeable(context, &input.key_id).await?;
-    key.check_not_pending().map_err(key_error)?;
-    let tag = TagResource {
-        key: Some(key.place.clone()),
-        tags: checks::tags(input.tags)?,
-        tags_max: checks::TAGS_MAX as u32,
-    };
-    execute(context, "Key", CatalogOp::TagResource(tag)).await
+    let key = taggable(context, &input.key_id).await?;
+    key.tag(context, checks::tags(input.tags)?).await.map(|()| Done {})
 }
 
 pub(super) async fn untag_resource(
     context: &Context<'_>,
     input: UntagResourceInput,
 ) -> Result<Done> {
-    let key = changeable(context, &input.key_id).await?;
-    key.check_not_pending().map_err(key_error)?;
-    let untag = UntagResource { key: Some(key.place.clone()), tag_keys: input.tag_keys };
-    execute(context, "Key", CatalogOp::UntagResource(untag)).await
+    let key = taggable(context, &input.key_id).await?;
+    key.untag(context, input.tag_keys).await.map(|()| Done {})
 }
 
 pub(super) async fn list_resource_tags(
@@ -38,5 +30,16 @@ pub(super) async fn list_resource_tags(
         tags: Some(tags),
         truncated: Some(next_marker.is_some()),
         next_marker,
+    })
+}
+
+async fn taggable(context: &Context<'_>, id: &str) -> Result<Taggable> {
+    let key = changeable(context, id).await?;
+    key.check_not_pending().map_err(key_error)?;
+    Ok(Taggable {
+        key: key.place.clone(),
+        tags_max: checks::TAGS_MAX as u32,
+        too_many: errors::too_many_tags(),
+        missing: errors::not_found("Key", &key.place.name),
     })
 }

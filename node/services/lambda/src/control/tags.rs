@@ -5,10 +5,8 @@ use api_lambda::*;
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::tags::{self, Pass, Rule, Tags};
-use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, RejectionReason, ResourceKey, ResourceType, TagResource,
-    UntagResource,
-};
+use node_core::service::Taggable;
+use raft::command::catalog::{ResourceKey, ResourceType};
 
 use super::Result;
 use crate::Context;
@@ -16,22 +14,20 @@ use crate::Context;
 const TAGS_MAX: u32 = 50;
 
 pub(crate) async fn tag_resource(context: &Context<'_>, input: TagResourceInput) -> Result {
-    let key = Some(find(context, &input.resource).await?.0);
-    let command = TagResource { key, tags: check(input.tags)?, tags_max: TAGS_MAX };
-    outcome(context.catalog_answer(CatalogOp::TagResource(command)).await?, &input.resource)
+    // A missing resource is reported before invalid tags.
+    taggable(context, &input.resource)?.list(context).await?;
+    taggable(context, &input.resource)?.tag(context, check(input.tags)?).await.map(|()| Done {})
 }
 
 pub(crate) async fn untag_resource(context: &Context<'_>, input: UntagResourceInput) -> Result {
-    let key = Some(find(context, &input.resource).await?.0);
-    let command = UntagResource { key, tag_keys: input.tag_keys };
-    outcome(context.catalog_answer(CatalogOp::UntagResource(command)).await?, &input.resource)
+    taggable(context, &input.resource)?.untag(context, input.tag_keys).await.map(|()| Done {})
 }
 
 pub(crate) async fn list_tags(
     context: &Context<'_>,
     input: ListTagsInput,
 ) -> Result<ListTagsOutput> {
-    let tags = Some(find(context, &input.resource).await?.1);
+    let tags = Some(taggable(context, &input.resource)?.list(context).await?);
     Ok(ListTagsOutput { tags })
 }
 
@@ -43,7 +39,7 @@ pub(crate) fn check(given: Tags) -> Result<Tags> {
     tags::check(&[RULES], given, "")
 }
 
-async fn find(context: &Context<'_>, given: &str) -> Result<(ResourceKey, Tags)> {
+fn taggable(context: &Context<'_>, given: &str) -> Result<Taggable> {
     let arn = Arn::parse(given).filter(|arn| arn.region == context.call.caller.region.as_str());
     let arn = arn.ok_or_else(|| missing(given))?;
     let (resource_type, name) = match Vec::from_iter(arn.resource.split(':'))[..] {
@@ -57,19 +53,7 @@ async fn find(context: &Context<'_>, given: &str) -> Result<(ResourceKey, Tags)>
         region: arn.region.to_owned(),
         name: name.to_owned(),
     };
-    context.catch_up().await?;
-    let tags = context.backend.catalog.read(|c| Some(c.resource(&key)?.tags.clone()));
-    Ok((key, tags.ok_or_else(|| missing(given))?))
-}
-
-fn outcome(answer: CatalogAnswer, arn: &str) -> Result {
-    match answer {
-        CatalogAnswer::Rejected(why) if why.reason() == RejectionReason::TooManyTags => {
-            Err(too_many())
-        }
-        CatalogAnswer::Rejected(_) => Err(missing(arn)),
-        _ => Ok(Done {}),
-    }
+    Ok(Taggable { key, tags_max: TAGS_MAX, too_many: too_many(), missing: missing(given) })
 }
 
 fn too_many() -> ApiError {

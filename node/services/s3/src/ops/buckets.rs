@@ -13,11 +13,10 @@ use api_wire::protocol::Body;
 use api_wire::tags::{self, Tags};
 use api_wire::types::{AccountId, Region};
 use http::{Response, StatusCode};
+use node_core::service::Taggable;
 use node_core::service::client::unexpected_reply;
 use node_object_store::{self as store, StoreRequest, found};
-use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, RejectionReason, TagResource, UntagResource,
-};
+use raft::command::catalog::{CatalogAnswer, CatalogOp, RejectionReason};
 use serde::Deserialize;
 use serde_json::json;
 
@@ -73,7 +72,12 @@ pub(super) async fn delete_bucket(cx: &Context<'_>) -> Reply {
         found(cx.forward().await)?;
     }
     if cx.bucket.record.is_some() {
-        found(execute(cx, 0, CatalogOp::DeleteResource(bucket::key(&cx.bucket.name))).await)?;
+        let delete = CatalogOp::DeleteResource(bucket::key(&cx.bucket.name));
+        if let CatalogAnswer::Rejected(why) = cx.request.catalog_answer(delete).await?
+            && why.reason() != RejectionReason::NoSuchResource
+        {
+            return Err(unexpected_reply(&why));
+        }
     }
     Ok(empty(StatusCode::NO_CONTENT))
 }
@@ -163,27 +167,17 @@ pub(super) async fn change_tags(cx: &Context<'_>, tags: Tags) -> Reply {
         Operation::UntagResource => cx.input.values("tagKeys").map(str::to_owned).collect(),
         _ => cx.bucket.tags().into_keys().filter(|key| !tags.contains_key(key)).collect(),
     };
-    let key = Some(bucket::key(&cx.bucket.name));
+    let taggable = || Taggable {
+        key: bucket::key(&cx.bucket.name),
+        tags_max: BUCKET_TAGS_MAX as u32,
+        too_many: xml::too_many_tags(BUCKET_TAGS_MAX),
+        missing: errors::no_such_bucket(),
+    };
     if !tag_keys.is_empty() {
-        let key = key.clone();
-        execute(cx, 0, CatalogOp::UntagResource(UntagResource { key, tag_keys })).await?;
+        taggable().untag(cx.request, tag_keys).await?;
     }
     if !tags.is_empty() {
-        let tags_max = BUCKET_TAGS_MAX as u32;
-        execute(cx, 1, CatalogOp::TagResource(TagResource { key, tags, tags_max })).await?;
+        taggable().tag(cx.request, tags).await?;
     }
     Ok(empty(StatusCode::NO_CONTENT))
-}
-
-/// Executes one of a call's commands. Each `step` has its own idempotency key.
-async fn execute(cx: &Context<'_>, step: u8, op: CatalogOp) -> Result<(), ApiError> {
-    let invocation = cx.request.invocation.iter().map(|byte| byte ^ step).collect();
-    match cx.request.catalog_answer_to(invocation, op).await? {
-        CatalogAnswer::Rejected(rejection) => Err(match rejection.reason() {
-            RejectionReason::NoSuchResource => errors::no_such_bucket(),
-            RejectionReason::TooManyTags => xml::too_many_tags(BUCKET_TAGS_MAX),
-            _ => unexpected_reply(&rejection),
-        }),
-        _ => Ok(()),
-    }
 }

@@ -1,29 +1,30 @@
 //! A queue's tags.
 
+use api_sqs::queue_url::QueueRef;
 use api_sqs::tags::TAGS_MAX;
-use api_sqs::{Done, list_queue_tags, tag_queue, untag_queue};
-use raft::command::catalog::{CatalogOp, TagResource, UntagResource};
+use api_sqs::{Done, errors, list_queue_tags, tag_queue, untag_queue};
+use node_core::service::Taggable;
 
-use super::{Context, Result, ask_catalog, current_queue};
+use super::{Context, Result};
 use crate::view::key_of;
 
 pub(super) async fn list_queue_tags(
     context: &Context<'_>,
     input: list_queue_tags::Input,
 ) -> Result<list_queue_tags::Output> {
-    let queue = current_queue(context, &input.queue).await?;
-    Ok(list_queue_tags::Output { tags: queue.record.tags.clone() })
+    Ok(list_queue_tags::Output { tags: taggable(&input.queue).list(context).await? })
 }
 
 pub(super) async fn tag_queue(context: &Context<'_>, input: tag_queue::Input) -> Result<Done> {
-    let command =
-        TagResource { key: Some(key_of(&input.queue)), tags: input.tags, tags_max: TAGS_MAX };
-    ask_catalog(context, CatalogOp::TagResource(command)).await?;
-    Ok(Done {})
+    taggable(&input.queue).tag(context, input.tags).await.map(|()| Done {})
 }
 
 pub(super) async fn untag_queue(context: &Context<'_>, input: untag_queue::Input) -> Result<Done> {
-    let command = UntagResource { key: Some(key_of(&input.queue)), tag_keys: input.keys };
-    ask_catalog(context, CatalogOp::UntagResource(command)).await?;
-    Ok(Done {})
+    taggable(&input.queue).untag(context, input.keys).await.map(|()| Done {})
+}
+
+fn taggable(queue: &QueueRef) -> Taggable {
+    let key = key_of(queue);
+    let (too_many, missing) = (errors::too_many_tags(&key.name), errors::queue_does_not_exist());
+    Taggable { key, tags_max: TAGS_MAX, too_many, missing }
 }
