@@ -1,4 +1,6 @@
 //! The parts that several services use. This crate depends on no service.
 
 pub mod code;
+pub mod items;
 pub mod logs;
+pub mod records;

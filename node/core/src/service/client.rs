@@ -97,16 +97,16 @@ impl Request<'_> {
         Ok(Some(reply))
     }
 
-    /// Executes a command on the group that holds a resource's items. Returns `None` if the
+    /// Executes a command on a partition that holds items. Returns `None` if the
     /// resource was deleted meanwhile.
-    pub async fn items_answer<R>(
+    pub async fn items_answer(
         &self,
-        resource: &View<R>,
+        partition: &Partition,
         op: ItemsOp,
     ) -> Result<Option<ItemsAnswer>, ApiError> {
         let command = ItemsCommand::encoded(op);
         let waited = &mut Duration::default();
-        let reply = self.partition_reply(resource.partition(0), command, None, waited);
+        let reply = self.partition_reply(partition, command, None, waited);
         let Some(reply): Option<ItemsReply> = reply.await? else {
             return Ok(None);
         };

@@ -6,7 +6,7 @@ use api_autoscaling::policy::group_of;
 use api_autoscaling::scale::Breach;
 use futures::future::BoxFuture;
 use node_cloudwatch::alarms::{self, Policies, Trigger};
-use node_cloudwatch::state::Transaction;
+use node_shared::records::Transaction;
 
 use crate::{Result, stored};
 

@@ -1,11 +1,11 @@
 //! The sizes of groups, for Prometheus and for CloudWatch. A node reports the groups that it leads.
 
 use api_autoscaling::group::{Group, State};
-use node_cloudwatch::state;
 use node_core::meters::{Gauges, Namespace, Reading};
 use node_core::metrics::Page;
 use node_core::service::Backend;
 use node_core::workers::frame::Need;
+use node_shared::records;
 use raft::command::catalog::{ResourceKey, ResourceType};
 
 use crate::stored::Stored;
@@ -67,12 +67,12 @@ pub(crate) async fn sample(backend: &Backend, gauges: &mut Gauges) {
 async fn each_led(backend: &Backend, max: usize, mut visit: impl FnMut(Group)) {
     let mut items = Vec::new();
     for group in backend.groups.list() {
-        if state::need::<Stored>(backend, &group) == Need::Turn && group.leads_with_lease() {
-            items.extend(state::local_items::<Stored>(&group));
+        if records::need::<Stored>(backend, &group) == Need::Turn && group.leads_with_lease() {
+            items.extend(records::local_items::<Stored>(&group));
         }
     }
     for item in items.iter().take(max) {
-        if let Ok((_, Stored(group))) = state::decode(&item.value) {
+        if let Ok((_, Stored(group))) = records::decode(&item.value) {
             visit(group);
         }
         tokio::task::yield_now().await;

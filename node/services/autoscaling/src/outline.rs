@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use api_autoscaling::group::State;
 use api_cloudwatch::alarm::Alarm;
-use node_cloudwatch::state::{decode, local_items};
+use node_shared::records::{decode, local_items};
 use serde::{Deserialize, Serialize};
 use tokio::task::consume_budget;
 

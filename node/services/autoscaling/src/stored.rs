@@ -7,8 +7,8 @@ use api_autoscaling::errors::at_most;
 use api_autoscaling::group::Group;
 use api_autoscaling::notification::Notification;
 use api_autoscaling::supervisors::Supervisors;
-use node_cloudwatch::state::{self, Record, State, Transaction};
 use node_core::service::Request;
+use node_shared::records::{self, Record, RecordStore, Transaction};
 use serde::{Deserialize, Serialize};
 
 use crate::Result;
@@ -73,7 +73,7 @@ pub(crate) async fn save(
     notifications: Vec<Notification>,
 ) -> Result<()> {
     for own in notifications {
-        transaction.notify(&state::Notification {
+        transaction.notify(&records::Notification {
             topic: own.topic,
             source: group.arn(),
             subject: own.subject,
@@ -100,7 +100,7 @@ pub(crate) async fn remove(transaction: &Transaction, group: &Group) -> Result<(
 }
 
 /// The names of all groups, in order.
-pub(crate) async fn names(state: &State) -> Result<Vec<String>> {
+pub(crate) async fn names(state: &RecordStore) -> Result<Vec<String>> {
     let index: Index = state.get("").await?.unwrap_or_default();
     Ok(index.groups.into_keys().collect())
 }
@@ -128,13 +128,13 @@ pub(crate) async fn claim(
         if let Some(old) = transaction.get::<Claim>(template).await?
             && (old.account != account || old.region != region)
         {
-            let holder = State::create(request, &old.account, &old.region).await?;
+            let holder = RecordStore::create(request, &old.account, &old.region).await?;
             holder.update(fence).await?;
         }
         let id = transaction.random_id();
         transaction.put(template, &Claim { account, region, id }).await
     };
-    State::create(request, CLAIMS.0, CLAIMS.1).await?.update(take).await
+    RecordStore::create(request, CLAIMS.0, CLAIMS.1).await?.update(take).await
 }
 
 async fn index(transaction: &Transaction) -> Result<Index> {

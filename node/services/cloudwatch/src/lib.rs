@@ -14,7 +14,6 @@ mod custom;
 mod permissions;
 mod publish;
 mod query;
-pub mod state;
 mod store;
 
 use alarms::{Alarms, Policies, describe, ops};

@@ -127,8 +127,7 @@ impl Service for Sns {
             topics: self.topics.clone(),
             endpoint: backend.addresses.own(),
             timeout: backend.limits.timeout,
-            destinations: backend.destinations.clone(),
-            net: backend.env.net.clone(),
+            backend: backend.clone(),
             allows_private: self.config.private_endpoints,
             gateways: self.config.gateways.clone(),
         }));

@@ -1,134 +1,90 @@
 //! An account's known phone numbers and its SMS spending.
 
 use api_sns::sms::SmsSettings;
-use bytes::Bytes;
-use node_core::routing::internal_client::InternalClient;
-use node_core::routing::router::RouteError;
+use api_wire::error::{ApiError, service_unavailable};
+use node_core::service::Backend;
+use node_shared::items::{ItemContent, ItemStore};
 use prost::Message;
 use raft::command::catalog::ResourceKey;
-use raft::command::items::{
-    Item, ItemsAnswer, ItemsOp, Phone, PutItem, ReadItems, Spend, TextItem, TextItemKind,
-};
-use raft::types::{GroupId, Millis};
+use raft::command::items::{Item, Phone, Spend, TextItem, TextItemKind};
+use raft::types::Millis;
 use ring::digest::{SHA256, digest};
 
 use crate::view::TextMessages;
 
-/// Maximum number of attempts when an item is modified concurrently.
-const ATTEMPTS_MAX: usize = 16;
 /// The name of the item that tracks spending. It cannot clash with a phone number.
 const SPEND: &str = "spend";
 const MICRO: f64 = 1e6;
 
-/// An account's phone numbers.
+type Result<T> = std::result::Result<T, ApiError>;
+
+/// An account's phone numbers, as the SMS gateway uses them.
 #[derive(Clone)]
 pub(crate) struct Phones(pub(crate) ResourceKey);
 
 impl Phones {
     /// Returns the reason if a number must not get messages.
-    ///
-    /// # Errors
-    /// If the numbers cannot be read now.
     pub(crate) async fn may_get(
         &self,
-        client: &InternalClient,
+        backend: &Backend,
         number: &str,
         settings: &SmsSettings,
-    ) -> Result<Option<&'static str>, RouteError> {
-        let Some(group) = self.group(client) else {
+    ) -> Result<Option<&'static str>> {
+        let Some(store) = self.store(backend) else {
             return Ok(None);
         };
-        let (_, phone) = read(client, group, number).await?;
-        if let Some(TextItemKind::Phone(Phone { opted_out: true, .. })) = phone {
+        if read_phone(store, number).await?.opted_out {
             return Ok(Some("the phone number is opted out"));
         }
-        let (_, spent) = read(client, group, SPEND).await?;
-        let month = month(client.catalog.time());
-        let spent = match spent {
-            Some(TextItemKind::Spend(spend)) if spend.month == month => spend.micro_usd,
-            _ => 0,
-        };
+        let spent = spent_in(month(backend.catalog.time()), store.get(&key(SPEND)).await?.as_ref());
         let is_left = spent < u64::from(settings.spend_limit_usd) * MICRO as u64;
         Ok((!is_left).then_some("the account's monthly spend limit is reached"))
     }
 
-    /// Marks a number as opted out.
-    ///
-    /// # Errors
-    /// If the write fails.
-    pub(crate) async fn opt_out(
-        &self,
-        client: &InternalClient,
-        number: &str,
-    ) -> Result<(), RouteError> {
-        let change = |before| {
-            let before = match before {
-                Some(TextItemKind::Phone(phone)) => phone,
-                _ => Phone::default(),
-            };
-            TextItemKind::Phone(Phone { number: number.to_owned(), opted_out: true, ..before })
-        };
-        self.change(client, number, change).await
+    pub(crate) async fn opt_out(&self, backend: &Backend, number: &str) -> Result<()> {
+        let store = self.store(backend).ok_or_else(service_unavailable)?;
+        change_phone(store, number, &|phone| Ok(Phone { opted_out: true, ..phone })).await
     }
 
     /// Adds a message's cost to this month's spending.
-    ///
-    /// # Errors
-    /// If the write fails.
-    pub(crate) async fn spend(&self, client: &InternalClient, usd: f64) -> Result<(), RouteError> {
+    pub(crate) async fn spend(&self, backend: &Backend, usd: f64) -> Result<()> {
         let more = (usd * MICRO).round() as u64;
         if more == 0 {
             return Ok(());
         }
-        let month = month(client.catalog.time());
-        let change = |before| {
-            let before = match before {
-                Some(TextItemKind::Spend(spend)) if spend.month == month => spend.micro_usd,
-                _ => 0,
-            };
-            TextItemKind::Spend(Spend { month, micro_usd: before.saturating_add(more) })
+        let month = month(backend.catalog.time());
+        let add = |item: Option<&Item>| {
+            let micro_usd = spent_in(month, item).saturating_add(more);
+            Ok(Some(content(TextItemKind::Spend(Spend { month, micro_usd }))))
         };
-        self.change(client, SPEND, change).await
+        let store = self.store(backend).ok_or_else(service_unavailable)?;
+        store.update(key(SPEND), &add).await.map(drop)
     }
 
-    async fn change(
-        &self,
-        client: &InternalClient,
-        name: &str,
-        change: impl Fn(Option<TextItemKind>) -> TextItemKind,
-    ) -> Result<(), RouteError> {
-        // The group is created before the first message.
-        let group = self.group(client).ok_or(RouteError::Unavailable(GroupId::CATALOG))?;
-        for _ in 0..ATTEMPTS_MAX {
-            let (version, before) = read(client, group, name).await?;
-            let put = put(name, version, change(before));
-            if let ItemsAnswer::Written(_) = client.items(group, ItemsOp::Put(put)).await? {
-                return Ok(());
-            }
-        }
-        Err(RouteError::Busy(group))
-    }
-
-    fn group(&self, client: &InternalClient) -> Option<GroupId> {
-        let view = client.catalog.resource_here::<TextMessages>(&self.0)?;
-        Some(view.partition(0).group)
+    /// The group is created before the first message, but this node may not know it yet.
+    fn store<'a>(&self, backend: &'a Backend) -> Option<ItemStore<'a>> {
+        let view = backend.catalog.resource_here::<TextMessages>(&self.0)?;
+        Some(ItemStore::OfGroup(backend, view.partition(0).group))
     }
 }
 
-/// Reads an item, and its version.
-async fn read(
-    client: &InternalClient,
-    group: GroupId,
-    name: &str,
-) -> Result<(u64, Option<TextItemKind>), RouteError> {
-    let read = ReadItems { key: key(name), max: 1, ..ReadItems::default() };
-    match client.items(group, ItemsOp::Read(read)).await? {
-        ItemsAnswer::Found(mut found) => Ok(found.items.pop().map_or((0, None), |item| {
-            let kind = kind(&item);
-            (item.version, kind)
-        })),
-        _ => Err(RouteError::Unavailable(group)),
-    }
+/// Reads a phone number's record. An unknown number has the default one.
+pub(crate) async fn read_phone(store: ItemStore<'_>, number: &str) -> Result<Phone> {
+    Ok(phone(number, store.get(&key(number)).await?.as_ref()))
+}
+
+/// Updates a phone number's record, unless `change` fails.
+pub(crate) async fn change_phone(
+    store: ItemStore<'_>,
+    number: &str,
+    change: &(dyn Fn(Phone) -> Result<Phone> + Sync),
+) -> Result<()> {
+    let change = |item: Option<&Item>| {
+        let before = phone(number, item);
+        let after = change(before.clone())?;
+        Ok((after != before).then(|| content(TextItemKind::Phone(after))))
+    };
+    store.update(key(number), &change).await.map(drop)
 }
 
 /// Decodes an item.
@@ -136,16 +92,30 @@ pub(crate) fn kind(item: &Item) -> Option<TextItemKind> {
     TextItem::decode(item.value.clone()).ok()?.kind
 }
 
-/// The command that writes an item.
-pub(crate) fn put(name: &str, version: u64, kind: TextItemKind) -> PutItem {
-    let item = TextItem { kind: Some(kind) };
-    PutItem { key: key(name), value: item.encode_to_vec().into(), version, ..PutItem::default() }
+/// Derives an item's key or alias from a name.
+pub(crate) fn key(name: &str) -> [u8; 16] {
+    let mut key = [0; 16];
+    key.copy_from_slice(&digest(&SHA256, name.as_bytes()).as_ref()[..16]);
+    key
 }
 
-/// Derives an item's key from its name.
-pub(crate) fn key(name: &str) -> Bytes {
-    let digest = digest(&SHA256, name.as_bytes());
-    Bytes::copy_from_slice(&digest.as_ref()[..16])
+fn phone(number: &str, item: Option<&Item>) -> Phone {
+    match item.and_then(kind) {
+        Some(TextItemKind::Phone(phone)) => phone,
+        _ => Phone { number: number.to_owned(), ..Phone::default() },
+    }
+}
+
+fn spent_in(month: u32, item: Option<&Item>) -> u64 {
+    match item.and_then(kind) {
+        Some(TextItemKind::Spend(spend)) if spend.month == month => spend.micro_usd,
+        _ => 0,
+    }
+}
+
+fn content(kind: TextItemKind) -> ItemContent {
+    let value = TextItem { kind: Some(kind) }.encode_to_vec().into();
+    ItemContent { value, ..ItemContent::default() }
 }
 
 /// The month as `YYYYMM`, such as 202612.

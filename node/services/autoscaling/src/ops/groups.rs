@@ -5,8 +5,8 @@ use api_autoscaling::group::Group;
 use api_autoscaling::*;
 use api_wire::error::ApiError;
 use api_wire::types::AccountId;
-use node_cloudwatch::state::{self, Transaction};
 use node_core::access::Keys;
+use node_shared::records::{self, Transaction};
 
 use super::policies::delete_alarms;
 use super::{change, change_with, check, open};
@@ -21,7 +21,7 @@ pub(super) async fn create_auto_scaling_group(
     context: &Context<'_>,
     input: CreateAutoScalingGroupInput,
 ) -> Result<Done> {
-    state::update(context, |transaction| create(context, transaction, &input)).await
+    records::update(context, |transaction| create(context, transaction, &input)).await
 }
 
 async fn create(
@@ -82,7 +82,7 @@ pub(super) async fn delete_auto_scaling_group(
         group.delete(is_forced, transaction.now.0)?;
         stored::save(&transaction, &group, Vec::new()).await
     };
-    state::update(context, attempt).await.map(|()| Done {})
+    records::update(context, attempt).await.map(|()| Done {})
 }
 
 pub(super) async fn set_desired_capacity(

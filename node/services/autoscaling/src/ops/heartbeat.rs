@@ -1,8 +1,8 @@
 //! The call of `millrace workers`. AWS does not have it.
 
 use api_autoscaling::{RecordWorkerHeartbeatInput, RecordWorkerHeartbeatOutput, ensure};
-use node_cloudwatch::state::State;
 use node_core::access::Keys;
+use node_shared::records::RecordStore;
 
 use crate::stored::{self, Reports};
 use crate::{Context, Result, Template, permissions};
@@ -27,7 +27,7 @@ pub(super) async fn record_worker_heartbeat(
         transaction.put(&group.id, &reports).await?;
         Ok(Some(ids))
     };
-    let ids = State::of_caller(context).await?.update(attempt).await?;
+    let ids = RecordStore::of_caller(context).await?.update(attempt).await?;
     Ok(RecordWorkerHeartbeatOutput {
         group_exists: ids.is_some(),
         instance_ids: ids.unwrap_or_default(),

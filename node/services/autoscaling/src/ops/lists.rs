@@ -6,7 +6,7 @@ use api_autoscaling::*;
 use api_wire::error::ApiError;
 use api_wire::page::List;
 use node_cloudwatch::alarms;
-use node_cloudwatch::state::State;
+use node_shared::records::RecordStore;
 
 use crate::stored::{self, Stored};
 use crate::{Context, Result};
@@ -53,7 +53,7 @@ pub(super) async fn describe_policies(
     input: DescribePoliciesInput,
 ) -> Result<DescribePoliciesOutput> {
     let (names, types) = (Choice::of(input.policy_names)?, Choice::of(input.policy_types)?);
-    let alarms = alarms::by_action(&State::of_caller(context).await?).await?;
+    let alarms = alarms::by_action(&RecordStore::of_caller(context).await?).await?;
     let entries = |group: &Group| {
         let chosen = group.policies.iter().filter(|(name, policy)| {
             let kind = policy.definition.policy_type.as_deref().unwrap_or_default();
@@ -140,7 +140,7 @@ async fn page<T>(
     size: Option<u32>,
     entries: impl Fn(&Group) -> Vec<(String, T)>,
 ) -> Result<(Vec<T>, Option<String>)> {
-    let state = State::of_caller(context).await?;
+    let state = RecordStore::of_caller(context).await?;
     let list = List::of(&[&context.action(), &state.account, &state.region]);
     let start = token.map(|token| list.open(&token)).transpose();
     let start =
@@ -182,7 +182,7 @@ impl Choice {
 
 /// All groups, or the named one, which must exist.
 async fn existing(context: &Context<'_>, name: Option<String>) -> Result<Choice> {
-    let names = stored::names(&State::of_caller(context).await?).await?;
+    let names = stored::names(&RecordStore::of_caller(context).await?).await?;
     match name {
         Some(name) if !names.contains(&name) => Err(not_found("AutoScalingGroup", &name)),
         name => Ok(Choice(Vec::from_iter(name))),

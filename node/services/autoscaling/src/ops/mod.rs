@@ -3,8 +3,8 @@
 use api_autoscaling::errors::not_found;
 use api_autoscaling::group::Group;
 use api_autoscaling::{Done, ensure};
-use node_cloudwatch::state::{self, Transaction};
 use node_core::access::Keys;
+use node_shared::records::{self, Transaction};
 
 use crate::{AutoScaling, Context, Result, permissions, stored};
 
@@ -55,7 +55,7 @@ async fn change_with(
         stored::save(&transaction, &group, Vec::new()).await?;
         Ok(Done {})
     };
-    state::update(context, attempt).await
+    records::update(context, attempt).await
 }
 
 /// Checks a group that a caller has changed.

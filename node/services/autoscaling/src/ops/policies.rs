@@ -8,8 +8,8 @@ use api_cloudwatch::PutMetricAlarmInput;
 use api_wire::error::internal_failure;
 use api_wire::validation::Request;
 use node_cloudwatch::alarms;
-use node_cloudwatch::state::{self, Transaction};
 use node_core::access::Keys;
+use node_shared::records::{self, Transaction};
 
 use super::{change, check, open};
 use crate::{Context, Result, stored};
@@ -40,7 +40,7 @@ pub(super) async fn put_scaling_policy(
         stored::save(&transaction, &group, Vec::new()).await?;
         Ok(PutScalingPolicyOutput { policy_arn: Some(policy.arn), alarms: Some(made) })
     };
-    state::update(context, attempt).await
+    records::update(context, attempt).await
 }
 
 pub(super) async fn delete_policy(context: &Context<'_>, input: DeletePolicyInput) -> Result<Done> {
@@ -53,7 +53,7 @@ pub(super) async fn delete_policy(context: &Context<'_>, input: DeletePolicyInpu
         group.policies.remove(&policy.definition.policy_name);
         stored::save(&transaction, &group, Vec::new()).await
     };
-    state::update(context, attempt).await.map(|()| Done {})
+    records::update(context, attempt).await.map(|()| Done {})
 }
 
 pub(super) async fn execute_policy(

@@ -3,8 +3,8 @@
 use api_autoscaling::errors::{invalid, not_found};
 use api_autoscaling::settings::{METRICS, PROCESSES, chosen};
 use api_autoscaling::*;
-use node_cloudwatch::state;
 use node_core::access::Keys;
+use node_shared::records;
 
 use super::{change, change_with, check, open};
 use crate::permissions::{size_keys, tag_keys};
@@ -109,7 +109,7 @@ pub(super) async fn put_notification_configuration(
         check(context, &group)?;
         stored::save(&transaction, &group, vec![test]).await
     };
-    state::update(context, attempt).await.map(|()| Done {})
+    records::update(context, attempt).await.map(|()| Done {})
 }
 
 pub(super) async fn delete_notification_configuration(

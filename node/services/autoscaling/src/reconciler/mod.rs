@@ -10,9 +10,9 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
-use node_cloudwatch::state::{self, State, local_items};
 use node_core::service::Backend;
 use node_core::workers::frame::{Need, Turn, Worker};
+use node_shared::records::{self, RecordStore, local_items};
 use raft::group::Group;
 use raft::groups::Groups;
 use raft::machine::Wake;
@@ -54,7 +54,7 @@ impl Worker for Reconciler {
     const BYTES_MAX: usize = 0;
 
     fn hears(wake: Wake) -> bool {
-        state::hears(wake)
+        records::hears(wake)
     }
 
     fn groups(&self) -> &Arc<Groups> {
@@ -62,11 +62,11 @@ impl Worker for Reconciler {
     }
 
     fn look(&self, group: &Group) -> Need {
-        state::need::<Stored>(&self.backend, group)
+        records::need::<Stored>(&self.backend, group)
     }
 
     async fn work(&self, turn: &Turn) -> Option<Duration> {
-        let state = &State::of_group(&self.backend.internal(), &self.backend.env, turn.group)?;
+        let state = &RecordStore::of_group(&self.backend, turn.group)?;
         // By the key of the group's item. A round takes its progress out, and returns it.
         let mut known: BTreeMap<Bytes, Option<Progress>> = BTreeMap::new();
         let (mut rounds, mut ticks) = (FuturesUnordered::new(), interval(TICK));

@@ -9,7 +9,7 @@ use std::time::Duration;
 use api_autoscaling::advance::Plan;
 use api_autoscaling::group::{self, Group};
 use api_wire::error::ApiError;
-use node_cloudwatch::state::{State, Transaction, decode};
+use node_shared::records::{RecordStore, Transaction, decode};
 use raft::command::items::Item;
 use tokio::time::Instant;
 
@@ -53,7 +53,12 @@ impl Progress {
         self.is_changing || item.version != self.version || self.ended.elapsed() >= REST
     }
 
-    pub(super) async fn round(&mut self, reconciler: &Reconciler, state: &State, item: &Item) {
+    pub(super) async fn round(
+        &mut self,
+        reconciler: &Reconciler,
+        state: &RecordStore,
+        item: &Item,
+    ) {
         (self.version, self.is_changing) = (item.version, false);
         if let Ok((_, Stored(group))) = decode(&item.value) {
             let is_settled = group.count(group::State::InService) as usize == group.instances.len();
@@ -70,7 +75,7 @@ impl Progress {
         self.ended = Instant::now();
     }
 
-    async fn of_processes(&mut self, state: &State, seen: &Group) -> Result<(), ApiError> {
+    async fn of_processes(&mut self, state: &RecordStore, seen: &Group) -> Result<(), ApiError> {
         let (before, passed) = (&self.silences, self.ended.elapsed().min(REST));
         let update = state.update(|tx| async move {
             let mut silences = BTreeMap::new();
@@ -98,7 +103,7 @@ impl Progress {
     async fn of_remote(
         &mut self,
         reconciler: &Reconciler,
-        state: &State,
+        state: &RecordStore,
         seen: &Group,
     ) -> Result<(), ApiError> {
         let template = reconciler.templates.get(&seen.template);

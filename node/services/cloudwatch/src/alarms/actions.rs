@@ -4,10 +4,10 @@ use api_cloudwatch::alarm::{Action, Alarm, HistoryEntry, Status};
 use api_wire::error::ApiError;
 use api_wire::validation::Enumeration;
 use futures::future::BoxFuture;
+use node_shared::records::{Notification, Transaction};
 use raft::planted::{Bug, planted};
 
 use super::Alarms;
-use crate::state::{Notification, Transaction};
 
 /// Runs scaling policies. Auto Scaling implements it.
 pub trait Policies: Send + Sync {

@@ -16,6 +16,9 @@ use node_core::access::Requester;
 use node_core::service::Backend;
 use node_core::service::destinations::{Numbered, Transfer, TransferError};
 use node_core::workers::frame::{Need, Turn, Worker};
+use node_shared::records::{
+    self, Notification, OWNER_BYTES, RecordStore, Transaction, decode, led, local_items,
+};
 use raft::command::items::Item;
 use raft::group::Group;
 use raft::groups::Groups;
@@ -23,7 +26,6 @@ use raft::machine::Wake;
 use tokio::time::{sleep, timeout};
 
 use super::{Outcomes, Result};
-use crate::state::{self, Notification, OWNER_BYTES, State, Transaction, decode, led, local_items};
 
 /// Beyond this, the oldest notifications of an account and region are dropped.
 const PENDING_BYTES_MAX: usize = 16 << 20;
@@ -45,7 +47,7 @@ impl Worker for Courier {
     const BYTES_MAX: usize = 32 << 20;
 
     fn hears(wake: Wake) -> bool {
-        state::hears(wake)
+        records::hears(wake)
     }
 
     fn groups(&self) -> &Arc<Groups> {
@@ -53,11 +55,11 @@ impl Worker for Courier {
     }
 
     fn look(&self, group: &Group) -> Need {
-        state::need::<Notification>(&self.backend, group)
+        records::need::<Notification>(&self.backend, group)
     }
 
     async fn work(&self, turn: &Turn) -> Option<Duration> {
-        let state = &State::of_group(&self.backend.internal(), &self.backend.env, turn.group)?;
+        let state = &RecordStore::of_group(&self.backend, turn.group)?;
         let (mut busy, mut lanes) = (BTreeSet::new(), FuturesUnordered::new());
         let pending = |group: Arc<Group>| local_items::<Notification>(&group);
         while let Some(items) = led(self.groups(), turn.group).map(pending) {
@@ -95,7 +97,7 @@ impl Worker for Courier {
 }
 
 impl Courier {
-    async fn deliver(&self, turn: &Turn, state: &State, items: Vec<Item>) -> Result<()> {
+    async fn deliver(&self, turn: &Turn, state: &RecordStore, items: Vec<Item>) -> Result<()> {
         for item in items {
             let _held = turn.budget().reserve(2 * item.value.len()).await;
             let (name, notification) = decode::<Notification>(&item.value)?;

@@ -5,10 +5,10 @@ use api_cloudwatch::errors::validation;
 use api_cloudwatch::*;
 use api_wire::error::ApiError;
 use api_wire::page::{self, List};
+use node_shared::records::{RecordStore, decode};
 
 use super::Result;
 use super::ops::{Context, all_authorized};
-use crate::state::{State, decode};
 
 /// The size of a page unless the request has one.
 const ALARMS_PAGE: u32 = 50;
@@ -44,7 +44,7 @@ async fn selected(context: &Context<'_>, input: &DescribeAlarmsInput) -> Result<
              can be specified.",
         ));
     }
-    let state = State::of_caller(context).await?;
+    let state = RecordStore::of_caller(context).await?;
     let mut alarms = all_authorized(context, &state.begin(), names).await?;
     let Some(relative) = parent.as_ref().or(child.as_ref()) else {
         if names.is_empty() {
@@ -69,7 +69,7 @@ pub(crate) async fn describe_alarms_for_metric(
     context: &Context<'_>,
     input: DescribeAlarmsForMetricInput,
 ) -> Result<DescribeAlarmsForMetricOutput> {
-    let all = State::of_caller(context).await?.scan::<Alarm>().await?;
+    let all = RecordStore::of_caller(context).await?.scan::<Alarm>().await?;
     let watching = all.into_iter().filter(|(_, alarm)| alarm.watches(&input));
     let metric_alarms = Some(watching.map(|(_, alarm)| alarm.into()).collect());
     Ok(DescribeAlarmsForMetricOutput { metric_alarms })
@@ -82,7 +82,7 @@ pub(crate) async fn describe_alarm_history(
     let is_ascending = input.scan_by == Some(ScanBy::TimestampAscending);
     let list = List::of(&["history", &is_ascending.to_string()]);
     let first: u64 = position(list, input.next_token.as_deref())?.unwrap_or_default();
-    let state = State::of_caller(context).await?;
+    let state = RecordStore::of_caller(context).await?;
     all_authorized(context, &state.begin(), input.alarm_name.as_slice()).await?;
     // Item numbers have the order of the log, even if the nodes' clocks differ.
     let rank = |number: u64| if is_ascending { number } else { !number };

@@ -12,6 +12,7 @@ use api_cloudwatch::math::{Plan, Point};
 use futures::StreamExt;
 use node_core::service::Backend;
 use node_core::workers::frame::{Need, Turn, Worker};
+use node_shared::records::{self, RecordStore, Transaction, decode, led, local_items};
 use raft::command::items::Item;
 use raft::group::Group;
 use raft::groups::Groups;
@@ -23,7 +24,6 @@ use tokio::time::{sleep, timeout};
 
 use super::{Alarms, Result, children};
 use crate::query::{Job, evaluate};
-use crate::state::{self, State, Transaction, decode, led, local_items};
 
 /// The points that one batch of alarms reads, and a generous size for each.
 const BATCH_POINTS: usize = 2_000;
@@ -61,7 +61,7 @@ impl Worker for Evaluator {
     const BYTES_MAX: usize = 32 << 20;
 
     fn hears(wake: Wake) -> bool {
-        state::hears(wake)
+        records::hears(wake)
     }
 
     fn groups(&self) -> &Arc<Groups> {
@@ -69,12 +69,12 @@ impl Worker for Evaluator {
     }
 
     fn look(&self, group: &Group) -> Need {
-        state::need::<Alarm>(&self.backend, group)
+        records::need::<Alarm>(&self.backend, group)
     }
 
     async fn work(&self, turn: &Turn) -> Option<Duration> {
         let Backend { env, groups, .. } = &self.backend;
-        let state = State::of_group(&self.backend.internal(), env, turn.group)?;
+        let state = RecordStore::of_group(&self.backend, turn.group)?;
         let mut applied = groups.get(turn.group)?.replica().applied();
         let (mut cache, mut trimmed_ms) = (Cache::new(), 0);
         while let Some(now) = env.clock.stamp() {
@@ -108,7 +108,7 @@ impl Worker for Evaluator {
 }
 
 impl Evaluator {
-    async fn evaluate_rules(&self, state: &State, cache: &Cache) {
+    async fn evaluate_rules(&self, state: &RecordStore, cache: &Cache) {
         for (name, cached) in cache {
             let Some(rule) = &cached.rule else { continue };
             let children = rule.children.iter().filter_map(|child| cache.get(child));
@@ -132,7 +132,7 @@ impl Evaluator {
         }
     }
 
-    async fn evaluate_metrics(&self, turn: &Turn, state: &State, cache: &mut Cache) {
+    async fn evaluate_metrics(&self, turn: &Turn, state: &RecordStore, cache: &mut Cache) {
         let now_ms = self.backend.env.clock.now().0;
         let is_due = |cached: &&mut Cached| cached.plan.is_some() && cached.alarm.due_ms <= now_ms;
         let mut due = Vec::from_iter(cache.values_mut().filter(is_due));
@@ -148,7 +148,7 @@ impl Evaluator {
         }
     }
 
-    async fn evaluate_batch(&self, state: &State, batch: Vec<&mut Cached>) {
+    async fn evaluate_batch(&self, state: &RecordStore, batch: Vec<&mut Cached>) {
         let Some(Millis(now_ms)) = self.backend.env.clock.stamp() else {
             return;
         };
@@ -177,7 +177,7 @@ impl Evaluator {
 
     async fn act(
         &self,
-        state: &State,
+        state: &RecordStore,
         cached: &mut Cached,
         points: &[Point],
         now_ms: u64,

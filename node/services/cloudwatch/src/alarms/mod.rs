@@ -11,9 +11,8 @@ use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use node_core::service::Backend;
 use node_core::workers::Workers;
+use node_shared::records::{Record, RecordStore, Transaction};
 use serde::{Deserialize, Serialize};
-
-use crate::state::{Record, State, Transaction};
 
 mod actions;
 mod courier;
@@ -62,16 +61,6 @@ impl Alarms {
     }
 }
 
-impl Record for Alarm {
-    const TABLE: u8 = 2;
-    const IS_WORK: bool = true;
-}
-
-impl Record for HistoryEntry {
-    const TABLE: u8 = 3;
-    const IS_WORK: bool = false;
-}
-
 /// The number of alarms.
 #[derive(Default, Serialize, Deserialize)]
 struct Count(u32);
@@ -109,7 +98,7 @@ pub async fn is_in_alarm(transaction: &Transaction, name: &str) -> Result<bool> 
 }
 
 /// The names and ARNs of all alarms, by the ARNs of their actions.
-pub async fn by_action(state: &State) -> Result<BTreeMap<String, Vec<(String, String)>>> {
+pub async fn by_action(state: &RecordStore) -> Result<BTreeMap<String, Vec<(String, String)>>> {
     let mut found: BTreeMap<String, Vec<_>> = BTreeMap::new();
     for (name, alarm) in state.scan::<Alarm>().await? {
         for action in BTreeSet::from_iter(alarm.all_actions()) {
@@ -119,7 +108,7 @@ pub async fn by_action(state: &State) -> Result<BTreeMap<String, Vec<(String, St
     Ok(found)
 }
 
-fn arn(state: &State, name: &str) -> String {
+fn arn(state: &RecordStore, name: &str) -> String {
     Arn::new("cloudwatch", &state.region, &state.account, &format!("alarm:{name}")).to_string()
 }
 

@@ -6,12 +6,12 @@ use api_cloudwatch::*;
 use api_wire::error::ApiError;
 use node_core::access::{Keys, Target, request_tags, tag_keys};
 use node_core::service::Request;
+use node_shared::records::{RecordStore, Transaction, update};
 use serde_json::Value;
 
 use super::{Result, arn, children, delete_managed, put};
 use crate::CloudWatch;
 use crate::permissions::action;
-use crate::state::{State, Transaction, update};
 
 pub(super) type Context<'a> = node_core::service::Context<'a, CloudWatch>;
 
@@ -43,7 +43,7 @@ pub(super) async fn authorized(
 }
 
 /// Checks that the caller may perform the operation on any alarm.
-pub(super) fn authorize_all(request: &Request<'_>, state: &State, keys: &Keys) -> Result<()> {
+pub(super) fn authorize_all(request: &Request<'_>, state: &RecordStore, keys: &Keys) -> Result<()> {
     request.authorize(&action(request), &Target::named(arn(state, "*")), keys)
 }
 
@@ -67,7 +67,7 @@ pub(crate) async fn put_metric_alarm(
     context: &Context<'_>,
     input: PutMetricAlarmInput,
 ) -> Result<Done> {
-    let arn = arn(&State::of_caller(context).await?, &input.alarm_name);
+    let arn = arn(&RecordStore::of_caller(context).await?, &input.alarm_name);
     put_alarm(context, &Alarm::metric(arn, input)?).await
 }
 
@@ -75,7 +75,7 @@ pub(crate) async fn put_composite_alarm(
     context: &Context<'_>,
     input: PutCompositeAlarmInput,
 ) -> Result<Done> {
-    let arn = arn(&State::of_caller(context).await?, &input.alarm_name);
+    let arn = arn(&RecordStore::of_caller(context).await?, &input.alarm_name);
     put_alarm(context, &Alarm::composite(arn, input)?).await
 }
 
@@ -203,7 +203,7 @@ pub(crate) async fn list_tags_for_resource(
     context: &Context<'_>,
     input: ListTagsForResourceInput,
 ) -> Result<ListTagsForResourceOutput> {
-    let reads = State::of_caller(context).await?.begin();
+    let reads = RecordStore::of_caller(context).await?.begin();
     let alarm = by_arn(context, &reads, &input.resource_arn, &Keys::default()).await?;
     let tags = Some(alarm.tags.into_iter().map(|(key, value)| Tag { key, value }).collect());
     Ok(ListTagsForResourceOutput { tags })

@@ -5,7 +5,7 @@ use api_dynamodb::{batch_get_item, errors, get_item, transact_get_items};
 
 use super::find::drop_records;
 use super::pending::visible_record_at;
-use super::{ATTEMPTS_MAX, Context, Known, Result, find_table, gives_up, now_seconds};
+use super::{Context, Known, REREADS_MAX, Result, find_table, gives_up, now_seconds};
 
 pub(super) async fn get_item(
     context: &Context<'_>,
@@ -44,7 +44,7 @@ pub(super) async fn transact_get_items(
         tables.push(find_table(context, &asked.table, errors::no_such_table).await?);
     }
     let mut before = None;
-    for _ in 0..ATTEMPTS_MAX {
+    for _ in 0..REREADS_MAX {
         let (mut versions, mut output) = (Vec::new(), transact_get_items::Output::default());
         for (asked, table) in input.items.iter().zip(&tables) {
             let (version, item) = read_item(context, table, &asked.key).await?;

@@ -22,9 +22,9 @@ mod write_item;
 type Context<'a> = node_core::service::Context<'a, DynamoDb>;
 type Result<T> = std::result::Result<T, ApiError>;
 
-/// Maximum number of attempts when an item is modified concurrently. One of the competing writers
-/// succeeds each time.
-const ATTEMPTS_MAX: usize = 256;
+/// The most times that a call reads items again because others have changed them. Writes that meet
+/// a version conflict are retried by `retry_conflicts` instead.
+const REREADS_MAX: usize = 256;
 
 node_core::handlers! {
     DynamoDb serves api_dynamodb;

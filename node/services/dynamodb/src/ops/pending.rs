@@ -11,11 +11,12 @@
 use std::sync::Arc;
 
 use api_dynamodb::table::Place;
+use node_shared::items::retry_conflicts;
 use raft::command::items::{Decision, PendingWrite, TableItem};
 use raft::types::GroupId;
 
 use super::records::{Outcome, Record, read_record, write_anyway};
-use super::{ATTEMPTS_MAX, Context, Result, gives_up, now_seconds, unexpected_reply};
+use super::{Context, REREADS_MAX, Result, gives_up, now_seconds, unexpected_reply};
 use crate::view::{Table, TableView};
 
 /// Reads the record at a place, as a reader sees it.
@@ -34,7 +35,7 @@ pub(super) async fn visible_record(
     table: &TableView,
     mut record: Record,
 ) -> Result<Record> {
-    for _ in 0..ATTEMPTS_MAX {
+    for _ in 0..REREADS_MAX {
         let Some(pending) = record.stored.pending.take() else {
             return Ok(record);
         };
@@ -59,7 +60,7 @@ pub(super) async fn settled_record(
     table: &TableView,
     place: Place,
 ) -> Result<Record> {
-    for _ in 0..ATTEMPTS_MAX {
+    for _ in 0..REREADS_MAX {
         let record = read_record(context, table, place).await?;
         let Some(pending) = &record.stored.pending else {
             return Ok(record);
@@ -89,20 +90,18 @@ pub(super) async fn settle(
 /// Returns whether a transaction committed. Aborts it if it is still undecided, so the result is
 /// final.
 pub(super) async fn decide(context: &Context<'_>, pending: &PendingWrite) -> Result<bool> {
-    for _ in 0..ATTEMPTS_MAX {
+    let attempt = || async {
         let Some((home, record)) = find_home(context, pending).await? else {
-            return Ok(false);
+            return Ok(Some(false));
         };
         if let Some(decision) = record.stored.decision {
-            return Ok(decision.committed);
+            return Ok(Some(decision.committed));
         }
         let never = decision_record(context, false);
         let write = record.replaced(Some(&never));
-        if write_anyway(context, &home, write).await? == Outcome::Done {
-            return Ok(false);
-        }
-    }
-    Err(gives_up(context))
+        Ok((write_anyway(context, &home, write).await? == Outcome::Done).then_some(false))
+    };
+    retry_conflicts(context.backend, attempt).await?.ok_or_else(|| gives_up(context))
 }
 
 /// Deletes a decision once no pending write depends on it.

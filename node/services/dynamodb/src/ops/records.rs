@@ -117,7 +117,7 @@ pub(super) async fn find_items(
     table: &TableView,
     op: ItemsOp,
 ) -> Result<Found> {
-    match context.items_answer(table, op).await? {
+    match context.items_answer(table.partition(0), op).await? {
         Some(ItemsAnswer::Found(found)) => Ok(found),
         Some(other) => Err(unexpected_reply(&other)),
         None => Err(is_gone()),
@@ -189,7 +189,7 @@ async fn send_write(
     table: &TableView,
     write: WriteItems,
 ) -> Result<Outcome> {
-    match context.items_answer(table, ItemsOp::Write(write)).await? {
+    match context.items_answer(table.partition(0), ItemsOp::Write(write)).await? {
         Some(ItemsAnswer::Done(_)) => Ok(Outcome::Done),
         Some(ItemsAnswer::Conflict(_)) => Ok(Outcome::Conflict),
         Some(ItemsAnswer::Mismatch(_)) => Err(errors::token_reused()),

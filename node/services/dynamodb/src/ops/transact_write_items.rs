@@ -12,12 +12,13 @@ use api_dynamodb::transaction::{self, Reason, check_total};
 use api_dynamodb::{errors, transact_write_items};
 use bytes::Bytes;
 use node_core::service::fresh_invocation;
+use node_shared::items::retry_conflicts;
 use raft::command::items::{ItemWrite, PendingWrite, TableItem};
 use ring::digest::{self, SHA256};
 
 use super::pending::{decide, decision_record, forget_decision, settle, settled_record};
 use super::records::{Outcome, Record, has_written, read_record, text, write_once, write_records};
-use super::{ATTEMPTS_MAX, Context, Known, Result, find_table, gives_up, now_seconds};
+use super::{Context, Known, Result, find_table, gives_up, now_seconds};
 
 /// A transaction's change to one record.
 struct Change {
@@ -50,15 +51,14 @@ pub(super) async fn transact_write_items(
             ));
         }
     }
-    for _ in 0..ATTEMPTS_MAX {
-        let Some(parts) = changes(context, &tables, &input.writes, &token).await? else {
-            return Ok(transact_write_items::Output {});
+    let attempt = || async {
+        let outcome = match changes(context, &tables, &input.writes, &token).await? {
+            Some(parts) => commit(context, parts, &token).await?,
+            None => Outcome::Done,
         };
-        if commit(context, parts, &token).await? == Outcome::Done {
-            return Ok(transact_write_items::Output {});
-        }
-    }
-    Err(gives_up(context))
+        Ok((outcome == Outcome::Done).then_some(transact_write_items::Output {}))
+    };
+    retry_conflicts(context.backend, attempt).await?.ok_or_else(|| gives_up(context))
 }
 
 /// Computes the changes by table. Returns `None` if an earlier attempt of the call committed.

@@ -8,11 +8,12 @@ use api_dynamodb::item::{ConsumedCapacity, ReturnValues, Write, WriteInput, Writ
 use api_dynamodb::value::{Item, read_item};
 use api_dynamodb::{batch_write_item, delete_item, errors, put_item, update_item};
 use futures::future::try_join_all;
+use node_shared::items::retry_conflicts;
 use raft::command::items::TableItem;
 
 use super::pending::settled_record;
 use super::records::{Outcome, text, write_records};
-use super::{ATTEMPTS_MAX, Context, Known, Result, find_table, gives_up, now_seconds};
+use super::{Context, Known, Result, find_table, gives_up, now_seconds};
 
 pub(super) async fn put_item(context: &Context<'_>, input: put_item::Input) -> Result<WriteOutput> {
     write(context, input.0).await
@@ -46,20 +47,20 @@ async fn write_one(
     table: &Known,
     write: &Write,
     returns: ReturnValues,
-    capacity: impl Fn(Option<&Item>, Option<&Item>) -> Option<ConsumedCapacity>,
+    capacity: impl Fn(Option<&Item>, Option<&Item>) -> Option<ConsumedCapacity> + Sync,
 ) -> Result<WriteOutput> {
     let place = table.keys.place(&write.key(&table.keys)?);
-    for _ in 0..ATTEMPTS_MAX {
+    let attempt = || async {
         let record = settled_record(context, &table.view, place).await?;
         let before = record.item()?;
         if record.stored.writer == context.invocation {
-            return Ok(WriteOutput {
+            return Ok(Some(WriteOutput {
                 attributes: match record.stored.answer.is_empty() {
                     true => None,
                     false => Some(read_item(&record.stored.answer)?),
                 },
                 consumed_capacity: capacity(None, before.as_ref()),
-            });
+            }));
         }
         let now = now_seconds(context);
         let before = before.filter(|item| !table.settings.has_expired(item, now));
@@ -76,11 +77,11 @@ async fn write_one(
         let consumed_capacity = capacity(before.as_ref(), after.as_ref());
         // A batch's writes wait concurrently, and must not all keep their items in memory.
         drop((before, after, record, stored));
-        if is_nothing || write_records(context, &table.view, vec![write]).await? == Outcome::Done {
-            return Ok(WriteOutput { attributes: answer, consumed_capacity });
-        }
-    }
-    Err(gives_up(context))
+        let is_done =
+            is_nothing || write_records(context, &table.view, vec![write]).await? == Outcome::Done;
+        Ok(is_done.then_some(WriteOutput { attributes: answer, consumed_capacity }))
+    };
+    retry_conflicts(context.backend, attempt).await?.ok_or_else(|| gives_up(context))
 }
 
 /// Applies unconditional writes independently of each other.

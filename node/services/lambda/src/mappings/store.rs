@@ -10,8 +10,8 @@ use api_wire::error::{ApiError, service_unavailable};
 use api_wire::types::MessageId;
 use bytes::Bytes;
 use node_core::service::Backend;
+use node_shared::items::{ItemContent, ItemStore, PutOutcome};
 use raft::command::catalog::{ResourceKey, ResourceType};
-use raft::command::items::{ItemsAnswer, ItemsOp, PutItem, ReadItems, RemoveItem};
 use raft::machine::catalog::Catalog;
 use raft::types::GroupId;
 use serde::Serialize;
@@ -31,20 +31,16 @@ pub(super) struct Stored<T> {
     /// `None` if there is no item.
     pub(super) value: Option<T>,
     group: GroupId,
-    key: Bytes,
+    key: [u8; 16],
     version: u64,
 }
 
 impl<T: Clone + PartialEq + Serialize + DeserializeOwned> Stored<T> {
     pub(super) async fn read(backend: &Backend, uuid: &str, shard: u64) -> Result<Self, ApiError> {
         let group = partitions::group_of(backend, uuid).ok_or_else(service_unavailable)?;
-        let key = Bytes::from([owner(uuid), shard.to_be_bytes()].concat());
-        let read = ItemsOp::Read(ReadItems { key: key.clone(), ..ReadItems::default() });
-        let Ok(ItemsAnswer::Found(found)) = backend.internal().items(group, read).await else {
-            return Err(service_unavailable());
-        };
-        let item = found.items.first();
-        let value = item.map(|item| serde_json::from_slice(&item.value));
+        let key = key(uuid, shard);
+        let item = ItemStore::OfGroup(backend, group).get(&key).await?;
+        let value = item.as_ref().map(|item| serde_json::from_slice(&item.value));
         Ok(Stored {
             value: value.transpose().map_err(|_| service_unavailable())?,
             group,
@@ -59,17 +55,13 @@ impl<T: Clone + PartialEq + Serialize + DeserializeOwned> Stored<T> {
             return Ok(true);
         }
         let json = Bytes::from(serde_json::to_vec(value).map_err(|_| service_unavailable())?);
-        let put = ItemsOp::Put(PutItem {
-            key: self.key.clone(),
-            alias: Bytes::new(),
-            value: json.clone(),
-            version: self.version,
-        });
-        let item = match backend.internal().items(self.group, put).await {
-            Ok(ItemsAnswer::Written(item)) => Some(item),
+        let content = ItemContent { value: json.clone(), ..ItemContent::default() };
+        let store = ItemStore::OfGroup(backend, self.group);
+        let item = match store.put(&self.key, self.version, content).await? {
+            PutOutcome::Written(item) => Some(item),
             // A retry conflicts with its own first attempt.
-            Ok(ItemsAnswer::Conflict(other)) => other.item.filter(|item| item.value == json),
-            _ => return Err(service_unavailable()),
+            PutOutcome::Changed(now) => now.filter(|item| item.value == json),
+            PutOutcome::AliasTaken(_) => None,
         };
         if let Some(item) = &item {
             (self.value, self.version) = (Some(value.clone()), item.version);
@@ -84,9 +76,8 @@ pub(super) fn read_here<T: DeserializeOwned>(
     uuid: &str,
     shard: u64,
 ) -> Option<Option<T>> {
-    let group = backend.groups.get(partitions::group_of(backend, uuid)?)?;
-    let key = [owner(uuid), shard.to_be_bytes()].concat().try_into().ok()?;
-    let item = group.replica().read(|machine| machine.as_items()?.get(&key).cloned());
+    let store = ItemStore::OfGroup(backend, partitions::group_of(backend, uuid)?);
+    let item = store.get_here(&key(uuid, shard))?;
     item.map(|item| serde_json::from_slice(&item.value)).transpose().ok()
 }
 
@@ -103,8 +94,7 @@ pub(crate) async fn sweep(backend: &Backend, group: GroupId) {
             continue;
         }
         for key in backend.catalog.read(|catalog| orphans(catalog, &keys)) {
-            let remove = ItemsOp::Remove(RemoveItem { key });
-            if backend.internal().items(group, remove).await.is_err() {
+            if ItemStore::OfGroup(backend, group).remove(key).await.is_err() {
                 break;
             }
         }
@@ -125,6 +115,10 @@ fn orphans(catalog: &Catalog, keys: &[Bytes]) -> Vec<Bytes> {
             || (shard != NO_SHARD && catalog.group(GroupId(shard)).is_none())
     };
     keys.iter().filter(is_orphan).cloned().collect()
+}
+
+fn key(uuid: &str, shard: u64) -> [u8; 16] {
+    (u128::from(u64::from_be_bytes(owner(uuid))) << 64 | u128::from(shard)).to_be_bytes()
 }
 
 /// The first half of a mapping's keys.

@@ -23,7 +23,6 @@ mod certificate;
 mod companions;
 mod confirmations;
 mod direct_message;
-mod items;
 mod list_subscriptions;
 mod platform;
 mod publish;

@@ -13,19 +13,19 @@ use api_sns::platform::{
     list_endpoints_by_platform_application, list_platform_applications, set_endpoint_attributes,
     set_platform_application_attributes,
 };
-use api_wire::error::{self, ApiError};
+use api_wire::error::{ApiError, service_unavailable};
 use api_wire::types::MessageId;
 use bytes::Bytes;
 use node_core::service::create::create_once_free;
 use node_core::service::random_id;
+use node_shared::items::{ItemContent, ItemStore, PutOutcome};
 use prost::Message;
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceKey, ResourceType,
 };
-use raft::command::items::{Device, Item, ItemsOp, PutItem, ReadItems, RemoveItem};
+use raft::command::items::{Device, Item};
 
 use super::direct_message::{self, DirectMessage};
-use super::items::{ATTEMPTS_MAX, put_item, read_items};
 use super::publish::attributes;
 use super::{Context, Result, unexpected_reply};
 use crate::phones::key;
@@ -41,17 +41,14 @@ async fn find_application(
     found.ok_or_else(missing)
 }
 
-/// A platform endpoint, if it exists, and the version of its item.
+/// A platform endpoint, if it exists.
 pub(super) async fn find_device(
     context: &Context<'_>,
     application: &ApplicationView,
     endpoint: &EndpointRef,
-) -> Result<Option<(u64, DeviceAttributes)>> {
-    let read =
-        ReadItems { key: Bytes::copy_from_slice(&endpoint.id.0), max: 1, ..ReadItems::default() };
-    let found = read_items(context, application, read).await?.pop();
-    let found = found.map(|item| Ok((item.version, device_attributes(&item)?)));
-    found.transpose()
+) -> Result<Option<DeviceAttributes>> {
+    let found = ItemStore::of(context, application).get(&endpoint.id.0).await?;
+    found.as_ref().map(device_attributes).transpose()
 }
 
 /// Decodes an endpoint's attributes from its item.
@@ -65,20 +62,16 @@ fn device_attributes(item: &Item) -> Result<DeviceAttributes> {
     })
 }
 
-/// The command that writes an endpoint. Tokens are unique within an application.
-fn put(id: MessageId, version: u64, attributes: DeviceAttributes) -> PutItem {
+/// An endpoint's item. Tokens are unique within an application.
+fn content(attributes: DeviceAttributes) -> ItemContent {
     let device = Device {
         token: attributes.token,
         user_data: attributes.user_data,
         enabled: attributes.enabled,
         baidu: attributes.baidu,
     };
-    PutItem {
-        key: Bytes::copy_from_slice(&id.0),
-        alias: key(&device.token),
-        value: device.encode_to_vec().into(),
-        version,
-    }
+    let alias = Bytes::copy_from_slice(&key(&device.token));
+    ItemContent { value: device.encode_to_vec().into(), alias }
 }
 
 /// The existing endpoint that already has the token.
@@ -185,11 +178,11 @@ pub(super) async fn create_platform_endpoint(
     let missing = errors::application_does_not_exist;
     let application = find_application(context, &input.application, missing).await?;
     let id = random_id(&context.backend.env);
-    let written = put_item(context, &application, put(id, 0, input.attributes.clone()));
-    let endpoint = match written.await? {
-        Ok(_) => EndpointRef::new(input.application, id),
-        Err(None) => return Err(api_wire::error::service_unavailable()),
-        Err(Some(item)) => {
+    let store = ItemStore::of(context, &application);
+    let endpoint = match store.put(&id.0, 0, content(input.attributes.clone())).await? {
+        PutOutcome::Written(_) => EndpointRef::new(input.application, id),
+        PutOutcome::Changed(None) => return Err(service_unavailable()),
+        PutOutcome::Changed(Some(item)) | PutOutcome::AliasTaken(item) => {
             let endpoint = exists(&input.application, &item)?;
             if device_attributes(&item)? != input.attributes {
                 return Err(errors::endpoint_exists(&endpoint));
@@ -206,12 +199,8 @@ pub(super) async fn list_endpoints_by_platform_application(
 ) -> Result<list_endpoints_by_platform_application::Output> {
     let missing = errors::application_does_not_exist;
     let application = find_application(context, &input.application, missing).await?;
-    let read = ReadItems {
-        after: input.page.after().copied().unwrap_or_default(),
-        max: PAGE_LENGTH as u32 + 1,
-        ..ReadItems::default()
-    };
-    let items = read_items(context, &application, read).await?;
+    let after = input.page.after().copied().unwrap_or_default();
+    let items = ItemStore::of(context, &application).page(after, PAGE_LENGTH as u32 + 1).await?;
     let listed = items.iter().map(|item| {
         let endpoint = exists(&input.application, item)?;
         Ok((item.number, endpoint, device_attributes(item)?))
@@ -227,7 +216,7 @@ pub(super) async fn get_endpoint_attributes(
     let missing = errors::endpoint_does_not_exist;
     let application = find_application(context, &input.endpoint.application, missing).await?;
     let found = find_device(context, &application, &input.endpoint).await?;
-    let (_, device) = found.ok_or_else(missing)?;
+    let device = found.ok_or_else(missing)?;
     Ok(get_endpoint_attributes::Output::new(&device))
 }
 
@@ -236,22 +225,16 @@ pub(super) async fn set_endpoint_attributes(
     input: set_endpoint_attributes::Input,
 ) -> Result<set_endpoint_attributes::Output> {
     let missing = errors::endpoint_does_not_exist;
-    let (endpoint, id) = (&input.endpoint, input.endpoint.id);
+    let endpoint = &input.endpoint;
     let application = find_application(context, &endpoint.application, missing).await?;
-    for _ in 0..ATTEMPTS_MAX {
-        let found = find_device(context, &application, endpoint).await?;
-        let (version, device) = found.ok_or_else(missing)?;
-        let put = put(id, version, device.changed(input.change.clone()));
-        match put_item(context, &application, put).await? {
-            Ok(_) => return Ok(set_endpoint_attributes::Output {}),
-            Err(Some(other)) if other.key != id.0[..] => {
-                return Err(taken(&endpoint.application, &other));
-            }
-            // The endpoint was changed or deleted concurrently.
-            Err(_) => {}
-        }
+    let change = |item: Option<&Item>| {
+        let device = device_attributes(item.ok_or_else(missing)?)?;
+        Ok(Some(content(device.changed(input.change.clone()))))
+    };
+    match ItemStore::of(context, &application).update(endpoint.id.0, &change).await? {
+        Some(other) => Err(taken(&endpoint.application, &other)),
+        None => Ok(set_endpoint_attributes::Output {}),
     }
-    Err(error::service_unavailable())
 }
 
 /// Succeeds if the endpoint does not exist.
@@ -262,8 +245,7 @@ pub(super) async fn delete_endpoint(
     let key = application_key(&input.endpoint.application);
     if let Some(application) = context.resource::<PlatformApplication>(&key).await? {
         let key = Bytes::copy_from_slice(&input.endpoint.id.0);
-        let remove = ItemsOp::Remove(RemoveItem { key });
-        context.items_answer(&application, remove).await?;
+        ItemStore::of(context, &application).remove(key).await?;
     }
     Ok(delete_endpoint::Output {})
 }
@@ -277,7 +259,7 @@ pub(super) async fn publish(
     let missing = errors::no_such_endpoint;
     let application = find_application(context, &endpoint.application, missing).await?;
     let found = find_device(context, &application, endpoint).await?;
-    let (_, device) = found.ok_or_else(missing)?;
+    let device = found.ok_or_else(missing)?;
     if !application.settings.enabled {
         return Err(errors::application_disabled());
     }

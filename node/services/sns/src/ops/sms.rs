@@ -19,15 +19,15 @@ use api_sns::sms::{
 use api_wire::error;
 use api_wire::types::MessageId;
 use node_core::service::fresh_invocation;
-use raft::command::items::{Phone, ReadItems, TextItemKind};
+use node_shared::items::ItemStore;
+use raft::command::items::{Item, Phone, TextItemKind};
 
 use super::companions::find_or_make;
 use super::direct_message::{self, DirectMessage};
-use super::items::{ATTEMPTS_MAX, all_items, put_item, read_items};
 use super::publish::attributes;
 use super::subscribe::check_gateway;
 use super::{Context, Result};
-use crate::phones::{key, kind, put};
+use crate::phones::{change_phone, kind, read_phone};
 use crate::view::{TextMessages, TextMessagesView, text_messages_key};
 
 /// AWS's limit on phone numbers in a sandbox.
@@ -50,49 +50,20 @@ async fn ensure_text_messages(context: &Context<'_>) -> Result<Arc<TextMessagesV
     find_or_make::<TextMessages>(context, &key).await
 }
 
-/// Reads a phone number's record and its version.
-async fn read_phone(
-    context: &Context<'_>,
-    view: &TextMessagesView,
-    number: &PhoneNumber,
-) -> Result<(u64, Phone)> {
-    let read = ReadItems { key: key(number.as_str()), max: 1, ..ReadItems::default() };
-    let found = read_items(context, view, read).await?.pop();
-    let phone = found.as_ref().and_then(kind);
-    let phone = match phone {
-        Some(TextItemKind::Phone(phone)) => phone,
-        _ => Phone { number: number.to_string(), ..Phone::default() },
-    };
-    Ok((found.map_or(0, |item| item.version), phone))
-}
-
-/// Updates a phone number's record, unless `change` fails.
-async fn change_phone(
-    context: &Context<'_>,
-    view: &TextMessagesView,
-    number: &PhoneNumber,
-    change: impl Fn(Phone) -> Result<Phone>,
-) -> Result<()> {
-    for _ in 0..ATTEMPTS_MAX {
-        let (version, before) = read_phone(context, view, number).await?;
-        let after = change(before.clone())?;
-        if after == before && version > 0 {
-            return Ok(());
-        }
-        let put = put(number.as_str(), version, TextItemKind::Phone(after));
-        if put_item(context, view, put).await?.is_ok() {
-            return Ok(());
-        }
-    }
-    Err(error::service_unavailable())
-}
-
 /// All of the account's known phone numbers, sorted.
 async fn read_phones(context: &Context<'_>) -> Result<Vec<(PhoneNumber, Phone)>> {
     let Some(view) = known_text_messages(context).await? else {
         return Ok(Vec::new());
     };
-    let items = all_items(context, &view).await?;
+    let mut items: Vec<Item> = Vec::new();
+    loop {
+        let after = items.last().map_or(0, |last| last.number);
+        let page = ItemStore::of(context, &view).page(after, u32::MAX).await?;
+        if page.is_empty() {
+            break;
+        }
+        items.extend(page);
+    }
     let phones = items.iter().filter_map(|item| match kind(item)? {
         TextItemKind::Phone(phone) => Some((PhoneNumber::parse(&phone.number)?, phone)),
         TextItemKind::Spend(_) => None,
@@ -139,7 +110,9 @@ pub(super) async fn check_if_phone_number_is_opted_out(
     input: check_if_phone_number_is_opted_out::Input,
 ) -> Result<check_if_phone_number_is_opted_out::Output> {
     let is_opted_out = match known_text_messages(context).await? {
-        Some(view) => read_phone(context, &view, &input.number).await?.1.opted_out,
+        Some(view) => {
+            read_phone(ItemStore::of(context, &view), input.number.as_str()).await?.opted_out
+        }
         None => false,
     };
     Ok(check_if_phone_number_is_opted_out::Output { is_opted_out })
@@ -161,7 +134,7 @@ pub(super) async fn opt_in_phone_number(
 ) -> Result<opt_in_phone_number::Output> {
     if let Some(view) = known_text_messages(context).await? {
         let change = |phone| Ok(Phone { opted_out: false, ..phone });
-        change_phone(context, &view, &input.number, change).await?;
+        change_phone(ItemStore::of(context, &view), input.number.as_str(), &change).await?;
     }
     Ok(opt_in_phone_number::Output {})
 }
@@ -189,7 +162,7 @@ pub(super) async fn create_sms_sandbox_phone_number(
 ) -> Result<create_sms_sandbox_phone_number::Output> {
     check_gateway(context, Protocol::Sms)?;
     let view = ensure_text_messages(context).await?;
-    if read_phone(context, &view, &input.number).await?.1.opted_out {
+    if read_phone(ItemStore::of(context, &view), input.number.as_str()).await?.opted_out {
         return Err(errors::phone_number_opted_out());
     }
     let known = read_phones(context).await?;
@@ -209,7 +182,7 @@ pub(super) async fn create_sms_sandbox_phone_number(
             ..phone
         })
     };
-    change_phone(context, &view, &input.number, change).await?;
+    change_phone(ItemStore::of(context, &view), input.number.as_str(), &change).await?;
     let message = DirectMessage {
         endpoint: input.number.to_string(),
         text: input.language.password_message(&password).into(),
@@ -239,7 +212,7 @@ pub(super) async fn verify_sms_sandbox_phone_number(
         }
         Ok(Phone { verified: true, ..phone })
     };
-    change_phone(context, &view, &input.number, change).await?;
+    change_phone(ItemStore::of(context, &view), input.number.as_str(), &change).await?;
     Ok(verify_sms_sandbox_phone_number::Output {})
 }
 
@@ -264,7 +237,7 @@ pub(super) async fn delete_sms_sandbox_phone_number(
         true => Ok(Phone { number: phone.number, opted_out: phone.opted_out, ..Phone::default() }),
         false => Err(errors::phone_number_not_in_sandbox()),
     };
-    change_phone(context, &view, &input.number, change).await?;
+    change_phone(ItemStore::of(context, &view), input.number.as_str(), &change).await?;
     Ok(delete_sms_sandbox_phone_number::Output {})
 }
 

@@ -22,7 +22,7 @@ use api_wire::endpoint::Endpoint;
 use node_core::access::Access;
 use node_core::routing::internal_client::InternalClient;
 use node_core::sealing::Sealer;
-use node_core::service::destinations::Destinations;
+use node_core::service::Backend;
 use node_core::workers::frame::{Need, Turn, Worker};
 use raft::command::catalog::ResourceKey;
 use raft::group::Group;
@@ -96,10 +96,8 @@ pub(crate) struct Parts {
     pub endpoint: Endpoint,
     /// Timeout for looking up a queue.
     pub timeout: Duration,
-    /// Invokes functions.
-    pub destinations: Destinations,
-    /// Opens outgoing connections.
-    pub net: Arc<dyn raft::env::Net>,
+    /// The gateways' access to the cluster and the network.
+    pub backend: Backend,
     /// Whether subscribers may have private addresses.
     pub allows_private: bool,
     /// External gateways: email, SMS, push and Lambda.
@@ -108,14 +106,7 @@ pub(crate) struct Parts {
 
 impl Endpoints {
     pub(crate) fn new(parts: Parts) -> Endpoints {
-        let gateways = Gateways::new(
-            parts.gateways,
-            parts.internal.clone(),
-            parts.groups.clone(),
-            parts.destinations,
-            parts.net,
-            parts.allows_private,
-        );
+        let gateways = Gateways::new(parts.gateways, parts.backend, parts.allows_private);
         Endpoints {
             access: parts.access,
             internal: parts.internal,

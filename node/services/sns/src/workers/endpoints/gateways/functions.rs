@@ -24,7 +24,7 @@ pub(in crate::workers::endpoints) struct Function {
 impl super::Gateways {
     /// The operator's limit of calls to a function that is only a URL.
     pub(in crate::workers::endpoints) fn call_limit(&self, arn: &str) -> Option<CallLimit> {
-        match self.destinations.locate(arn)? {
+        match self.backend.destinations.locate(arn)? {
             Location::Url(limit) => limit,
             Location::Catalog => None,
         }
@@ -47,7 +47,7 @@ impl super::Gateways {
             allows_url: !function.was_created,
             permit,
         };
-        let answer = match self.destinations.invoke(call).await {
+        let answer = match self.backend.destinations.invoke(call).await {
             Err(CallError::Denied(reason)) => return Sent::new(Outcome::Rejected, reason),
             // A missing URL is retried, because the node may be restarted with it.
             Err(CallError::Missing) if function.was_created => {

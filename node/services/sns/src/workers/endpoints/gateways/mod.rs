@@ -1,15 +1,11 @@
 //! The transports that deliver a message to its endpoint.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use api_sns::delivery_policy::Outcome;
 use api_wire::foreign;
 use node_core::http_client::{Answer, Client};
-use node_core::routing::internal_client::InternalClient;
-use node_core::service::destinations::Destinations;
-use raft::env::Net;
-use raft::groups::Groups;
+use node_core::service::Backend;
 use tokio::sync::OwnedSemaphorePermit;
 
 use super::outbound::{Outbound, Transport};
@@ -29,9 +25,7 @@ pub(super) use sms::Text;
 /// The clients of all transports.
 pub(super) struct Gateways {
     config: config::Gateways,
-    internal: InternalClient,
-    groups: Arc<Groups>,
-    destinations: Destinations,
+    backend: Backend,
     /// The client for addresses chosen by subscribers.
     subscribers: Client,
     /// The client for addresses chosen by the operator.
@@ -79,20 +73,16 @@ impl Sent {
 impl Gateways {
     pub(super) fn new(
         config: config::Gateways,
-        internal: InternalClient,
-        groups: Arc<Groups>,
-        destinations: Destinations,
-        net: Arc<dyn Net>,
+        backend: Backend,
         allows_private: bool,
     ) -> Gateways {
+        let net = backend.env.net.clone();
         Gateways {
             subscribers: Client::new(net.clone(), allows_private),
             own: Client::new(net.clone(), true),
             mail: config.mail.as_ref().map(Mail::new),
             pushes: Pushes::new(net),
-            internal,
-            groups,
-            destinations,
+            backend,
             config,
         }
     }

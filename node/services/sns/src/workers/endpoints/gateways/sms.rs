@@ -39,7 +39,7 @@ struct Request<'a> {
 impl Gateways {
     pub(super) async fn send_text(&self, text: &Text, message: &[u8]) -> Sent {
         let reject = |reason: &str| Sent::new(Outcome::Rejected, reason.to_owned());
-        match text.phones.may_get(&self.internal, &text.number, &text.settings).await {
+        match text.phones.may_get(&self.backend, &text.number, &text.settings).await {
             Ok(None) => {}
             Ok(Some(reason)) => return reject(reason),
             Err(error) => return Sent::new(Outcome::Retry, error.to_string()),
@@ -60,11 +60,11 @@ impl Gateways {
         let answer = self.own.post(url, headers, body.into()).await;
         let noted = match &answer {
             Ok(answer) if answer.status == StatusCode::GONE => {
-                text.phones.opt_out(&self.internal, &text.number).await
+                text.phones.opt_out(&self.backend, &text.number).await
             }
             Ok(answer) if answer.status.is_success() => {
                 let price_usd = api_wire::foreign::text_price_usd(&answer.body);
-                text.phones.spend(&self.internal, price_usd).await
+                text.phones.spend(&self.backend, price_usd).await
             }
             _ => Ok(()),
         };

@@ -100,10 +100,10 @@ impl Pushes {
 impl Gateways {
     pub(super) async fn push(&self, push: &Push, text: &Bytes) -> Sent {
         let reject = |reason: &str| Sent::new(Outcome::Rejected, reason.to_owned());
-        let catalog = &self.internal.catalog;
+        let catalog = &self.backend.catalog;
         self.pushes.sweep(|key| catalog.read(|c| c.resource(key).is_some()));
         let key = application_key(&push.device.application);
-        let Some(view) = self.internal.catalog.resource_here::<PlatformApplication>(&key) else {
+        let Some(view) = self.backend.catalog.resource_here::<PlatformApplication>(&key) else {
             return reject("the platform application does not exist");
         };
         if !view.settings.enabled {
@@ -226,7 +226,7 @@ impl Gateways {
     }
 
     fn now(&self) -> Timestamp {
-        Timestamp::from_millis(self.internal.catalog.time().0).unwrap_or_default()
+        Timestamp::from_millis(self.backend.catalog.time().0).unwrap_or_default()
     }
 }
 

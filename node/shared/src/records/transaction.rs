@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::Duration;
 
 use api_wire::error::{self, ApiError};
 use bytes::Bytes;
+use futures::future::BoxFuture;
 use node_core::routing::router::RouteError;
 use node_core::service::client::unexpected_reply;
 use node_core::service::{Request, fresh_invocation, random_id};
@@ -13,18 +13,18 @@ use parking_lot::Mutex;
 use raft::command::items::{Item, ItemWrite, ItemsAnswer, ItemsOp, WriteItems};
 use raft::types::Millis;
 use serde::{Deserialize, Serialize};
-use tokio::time::Instant;
 
-use super::{Key, OWNER_END, Record, State, decode, key};
+use super::{Key, OWNER_END, Record, RecordStore, decode, key};
+use crate::items::retry_conflicts;
 
 /// Calls cannot grow the records of an account and region beyond this.
 const STATE_BYTES_MAX: u64 = 64 << 20;
 /// Less than a page of a scan, so that each page makes progress.
 const RECORD_BYTES_MAX: usize = 768 << 10;
-/// How long a transaction is retried after conflicts.
-const RETRY_SPAN: Duration = Duration::from_secs(10);
-const PAUSE_MS_MAX: u64 = 128;
 const REMOVALS_MAX: usize = 10_000;
+
+/// A change whose output is kept elsewhere, so that the code that runs it is compiled once.
+type Change<'a> = &'a (dyn Fn(Transaction) -> BoxFuture<'a, Result<(), ApiError>> + Sync);
 
 /// A message that waits for delivery to a topic or a function.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -49,63 +49,87 @@ impl Record for Notification {
 #[derive(Clone)]
 pub struct Transaction {
     /// Reads through this do not see the transaction's writes, and the commit does not check them.
-    pub state: State,
+    pub state: RecordStore,
     /// When the attempt began.
     pub now: Millis,
     /// Each record that was read or written, with the position of its first use.
     used: Arc<Mutex<BTreeMap<Key, (usize, ItemWrite)>>>,
 }
 
-/// Runs `change` on the caller's state and commits its writes. After a conflict it runs again.
+/// Runs `change` on the caller's records and commits its writes. After a conflict it runs again.
 ///
 /// A call may use this only once. A retried call writes nothing: it returns what `change` returns
 /// then, or the default if that is an error other than a denial.
 ///
 /// # Errors
 /// Those of `change`; `LimitExceeded`; throttling if nodes are full or conflicts persist.
-pub async fn update<T: Default, F: Future<Output = Result<T, ApiError>>>(
+pub async fn update<T: Default + Send, F: Future<Output = Result<T, ApiError>> + Send>(
     request: &Request<'_>,
-    change: impl Fn(Transaction) -> F,
+    change: impl Fn(Transaction) -> F + Sync,
 ) -> Result<T, ApiError> {
-    let mut state = State::of_caller(request).await?;
-    if state.group.is_none() {
-        // A call that fails or writes nothing creates no group.
-        let trial = state.begin();
-        let output = change(trial.clone()).await?;
-        if !trial.has_writes() {
-            return Ok(output);
-        }
-        state = State::create(request, &state.account, &state.region).await?;
-    }
-    let error = match state.run(Some(request), change).await {
-        Err(error) if request.may_be_retry() && error != error::service_unavailable() => error,
-        outcome => return outcome,
-    };
-    // A denied caller must not add entries to the log, or learn of another caller's success.
-    if error.is(request.call.framing.service.unauthorized(String::new()).spec()) {
-        return Err(error);
-    }
-    // No item has this version, so the write succeeds only if the group remembers the call.
-    let probe = vec![check(&Key::default(), u64::MAX)];
-    state.write(Some(request), probe).await?.then(T::default).ok_or(error)
+    let output = Mutex::new(None);
+    update_once(request, &|transaction| keep_output(&output, change(transaction))).await?;
+    Ok(output.into_inner().unwrap_or_default())
 }
 
-impl State {
+fn update_once<'a>(
+    request: &'a Request<'a>,
+    change: Change<'a>,
+) -> BoxFuture<'a, Result<(), ApiError>> {
+    Box::pin(async move {
+        let mut store = RecordStore::of_caller(request).await?;
+        if store.group.is_none() {
+            // A call that fails or writes nothing creates no group.
+            let trial = store.begin();
+            change(trial.clone()).await?;
+            if !trial.has_writes() {
+                return Ok(());
+            }
+            store = RecordStore::create(request, &store.account, &store.region).await?;
+        }
+        let error = match store.run(Some(request), change).await {
+            Err(error) if request.may_be_retry() && error != error::service_unavailable() => error,
+            outcome => return outcome,
+        };
+        // A denied caller must not add entries to the log, or learn of another caller's success.
+        if error.is(request.call.framing.service.unauthorized(String::new()).spec()) {
+            return Err(error);
+        }
+        // No item has this version, so the write succeeds only if the group remembers the call.
+        let probe = vec![check(&Key::default(), u64::MAX)];
+        store.write(Some(request), probe).await?.then_some(()).ok_or(error)
+    })
+}
+
+/// Runs one attempt, and leaves its output in `slot`. The slot is empty after an error.
+fn keep_output<'a, T: Send>(
+    slot: &'a Mutex<Option<T>>,
+    attempt: impl Future<Output = Result<T, ApiError>> + Send + 'a,
+) -> BoxFuture<'a, Result<(), ApiError>> {
+    Box::pin(async move {
+        *slot.lock() = None;
+        attempt.await.map(|output| *slot.lock() = Some(output))
+    })
+}
+
+impl RecordStore {
     /// Like [`update`], for a worker. It also works on full nodes, so the worker must bound what
     /// it adds. If `change` writes nothing, the log gets no entry.
     ///
     /// # Errors
     /// Those of `change`. After `ServiceUnavailable` the outcome is unknown.
-    pub async fn update<T, F: Future<Output = Result<T, ApiError>>>(
+    pub async fn update<T: Send, F: Future<Output = Result<T, ApiError>> + Send>(
         &self,
-        change: impl Fn(Transaction) -> F,
+        change: impl Fn(Transaction) -> F + Sync,
     ) -> Result<T, ApiError> {
-        self.run(None, change).await
+        let output = Mutex::new(None);
+        self.run(None, &|transaction| keep_output(&output, change(transaction))).await?;
+        output.into_inner().ok_or_else(error::internal_failure)
     }
 
     /// Removes the first of these items until the rest have at most `bytes_max`. Returns how many
     /// it removed, which is zero after a failure.
-    pub(crate) async fn trim(&self, items: &[Item], bytes_max: usize) -> usize {
+    pub async fn trim(&self, items: &[Item], bytes_max: usize) -> usize {
         let mut bytes: usize = items.iter().map(|item| item.value.len()).sum();
         let mut removals = Vec::new();
         while bytes > bytes_max && removals.len() < REMOVALS_MAX {
@@ -117,31 +141,30 @@ impl State {
         if count > 0 && self.write(None, removals).await == Ok(true) { count } else { 0 }
     }
 
-    pub(crate) fn begin(&self) -> Transaction {
-        Transaction { state: self.clone(), now: self.env.clock.now(), used: Arc::default() }
+    /// A transaction that is never committed. It reads each record only once.
+    pub fn begin(&self) -> Transaction {
+        Transaction { state: self.clone(), now: self.backend.env.clock.now(), used: Arc::default() }
     }
 
-    async fn run<T, F: Future<Output = Result<T, ApiError>>>(
-        &self,
-        request: Option<&Request<'_>>,
-        change: impl Fn(Transaction) -> F,
-    ) -> Result<T, ApiError> {
-        let (began, mut pause_ms) = (Instant::now(), 2);
-        while began.elapsed() < RETRY_SPAN {
+    fn run<'a: 'b, 'b>(
+        &'b self,
+        request: Option<&'b Request<'b>>,
+        change: Change<'a>,
+    ) -> BoxFuture<'b, Result<(), ApiError>> {
+        let attempt = move || async move {
             // A node that has just started may not know the cluster's time yet.
-            let Some(now) = self.env.clock.stamp() else {
-                tokio::time::sleep(Duration::from_millis(PAUSE_MS_MAX)).await;
-                continue;
+            let Some(now) = self.backend.env.clock.stamp() else {
+                return Ok(None);
             };
             let transaction = Transaction { now, ..self.begin() };
-            let output = change(transaction.clone()).await?;
-            if !transaction.has_writes() || self.write(request, transaction.writes()).await? {
-                return Ok(output);
-            }
-            pause_ms = PAUSE_MS_MAX.min(2 * pause_ms);
-            tokio::time::sleep(Duration::from_millis(self.env.random.next_u64() % pause_ms)).await;
-        }
-        Err(throttled(request))
+            change(transaction.clone()).await?;
+            let is_done =
+                !transaction.has_writes() || self.write(request, transaction.writes()).await?;
+            Ok(is_done.then_some(()))
+        };
+        Box::pin(async move {
+            retry_conflicts(&self.backend, attempt).await?.ok_or_else(|| throttled(request))
+        })
     }
 
     /// Returns `false` after a conflict.
@@ -159,12 +182,12 @@ impl State {
             bytes_max: if is_limited { STATE_BYTES_MAX } else { u64::MAX },
             invocation: match request {
                 Some(request) => request.invocation.clone(),
-                None => fresh_invocation(&self.env),
+                None => fresh_invocation(&self.backend.env),
             },
             parameters: 0,
         };
         let group = self.group.ok_or_else(error::service_unavailable)?;
-        match self.client.items(group, ItemsOp::Write(write)).await {
+        match self.backend.internal().items(group, ItemsOp::Write(write)).await {
             Ok(ItemsAnswer::Done(_)) => Ok(true),
             Ok(ItemsAnswer::Conflict(_)) => Ok(false),
             Ok(ItemsAnswer::Full(_)) => Err(too_large("The alarms and groups of a region")),
@@ -208,16 +231,16 @@ impl Transaction {
 
     /// A random UUID.
     pub fn random_id(&self) -> String {
-        random_id(&self.state.env).to_string()
+        random_id(&self.state.backend.env).to_string()
     }
 
     /// Adds a small record under a new name.
-    pub(crate) fn append<R: Record>(&self, owner: &str, record: &R) {
-        let name = format!("{owner}{OWNER_END}{:x}", self.state.env.random.next_u64());
+    pub fn append<R: Record>(&self, owner: &str, record: &R) {
+        let name = format!("{owner}{OWNER_END}{:x}", self.state.backend.env.random.next_u64());
         self.set(key::<R>(&name), Some(encode(&name, record)));
     }
 
-    pub(crate) fn has_writes(&self) -> bool {
+    pub fn has_writes(&self) -> bool {
         self.used.lock().values().any(|(_, write)| !write.stays)
     }
 

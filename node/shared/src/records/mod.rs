@@ -1,4 +1,4 @@
-//! The replicated state that alarms and Auto Scaling share.
+//! The records that alarms and Auto Scaling share, with transactions.
 //!
 //! Each account and region has one group of items, created at the first write. A record is one
 //! item, in JSON. A [`Transaction`] changes several records in one log entry, if none that it has
@@ -6,16 +6,15 @@
 
 use std::sync::Arc;
 
+use api_cloudwatch::alarm::{Alarm, HistoryEntry};
 use api_wire::error::{self, ApiError};
 use bytes::Bytes;
-use node_core::routing::internal_client::InternalClient;
 use node_core::service::client::unexpected_reply;
 use node_core::service::create::create_once_free;
 use node_core::service::{Backend, Request, fresh_invocation};
 use node_core::workers::frame::Need;
 use raft::command::catalog::{CreateResource, ResourceKey, ResourceType};
-use raft::command::items::{Item, ItemsAnswer, ItemsOp, ListItems, ReadItems, WORK_PREFIX};
-use raft::env::Env;
+use raft::command::items::{Item, ItemsOp, ListItems, WORK_PREFIX};
 use raft::group::Group;
 use raft::groups::Groups;
 use raft::machine::catalog::Catalog;
@@ -24,6 +23,8 @@ use raft::types::GroupId;
 use ring::digest::{SHA256, digest};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+
+use crate::items::ItemStore;
 
 mod transaction;
 
@@ -35,7 +36,8 @@ const OWNER_END: char = '\n';
 /// A key has 4 bytes of prefix, the table, 3 bytes of the owner's digest and 8 of the name's.
 type Key = [u8; 16];
 const TABLE_BYTES: usize = 5;
-pub(crate) const OWNER_BYTES: usize = 8;
+/// The bytes at the start of a key that are the same for all records of one type and owner.
+pub const OWNER_BYTES: usize = 8;
 
 /// A type of record.
 pub trait Record: Serialize + DeserializeOwned + Send {
@@ -45,40 +47,53 @@ pub trait Record: Serialize + DeserializeOwned + Send {
     const IS_WORK: bool;
 }
 
+// These types belong to `api-cloudwatch`, so the service's crate cannot implement the trait.
+impl Record for Alarm {
+    const TABLE: u8 = 2;
+    const IS_WORK: bool = true;
+}
+
+impl Record for HistoryEntry {
+    const TABLE: u8 = 3;
+    const IS_WORK: bool = false;
+}
+
 /// The records of one account and region. Reads are linearizable, and fail with
 /// `ServiceUnavailable` while the group has no leader.
 #[derive(Clone)]
-pub struct State {
+pub struct RecordStore {
     /// The account's 12 digits.
     pub account: String,
     /// The region.
     pub region: String,
     /// `None` before the first write.
     group: Option<GroupId>,
-    client: InternalClient,
-    env: Env,
+    backend: Arc<Backend>,
 }
 
-impl State {
-    /// The caller's state.
+impl RecordStore {
+    /// The caller's records.
     ///
     /// # Errors
     /// `ServiceUnavailable` if the catalog is needed and has no leader.
-    pub async fn of_caller(request: &Request<'_>) -> Result<State, ApiError> {
+    pub async fn of_caller(request: &Request<'_>) -> Result<RecordStore, ApiError> {
         let caller = &request.call.caller;
-        State::find(request, resource_key(&caller.account.to_string(), &caller.region.to_string()))
-            .await
+        RecordStore::find(
+            request,
+            resource_key(&caller.account.to_string(), &caller.region.to_string()),
+        )
+        .await
     }
 
-    /// The state of any account and region. Its group is created if there is none.
+    /// The records of any account and region. Their group is created if there is none.
     ///
     /// # Errors
-    /// As for [`State::of_caller`], and also while a node runs a version without alarms.
+    /// As for [`RecordStore::of_caller`].
     pub async fn create(
         request: &Request<'_>,
         account: &str,
         region: &str,
-    ) -> Result<State, ApiError> {
+    ) -> Result<RecordStore, ApiError> {
         let (backend, key) = (request.backend, resource_key(account, region));
         if backend.catalog.read(|catalog| catalog.resource(&key).is_none()) {
             let create = CreateResource {
@@ -90,35 +105,30 @@ impl State {
             let (invocation, failure) = (fresh_invocation(&backend.env), error::internal_failure);
             create_once_free(request, invocation, create, failure, failure).await?;
         }
-        State::find(request, key).await
+        RecordStore::find(request, key).await
     }
 
-    async fn find(request: &Request<'_>, key: ResourceKey) -> Result<State, ApiError> {
+    async fn find(request: &Request<'_>, key: ResourceKey) -> Result<RecordStore, ApiError> {
         let find = |catalog: &Catalog| catalog.resource(&key)?.partitions.first().copied();
         if request.backend.catalog.read(find).is_none() {
             request.catch_up().await?;
         }
-        Ok(State {
+        Ok(RecordStore {
             group: request.backend.catalog.read(find).map(GroupId),
             account: key.account,
             region: key.region,
-            client: request.backend.internal(),
-            env: request.backend.env.clone(),
+            backend: Arc::new(request.backend.clone()),
         })
     }
 
-    /// The state that a group holds, or `None` if the group is of another type.
-    pub fn of_group(client: &InternalClient, env: &Env, group: GroupId) -> Option<State> {
-        let key = client.catalog.read(|catalog| {
-            let key = catalog.group(group)?.resource.as_ref()?;
-            (key.resource_type() == ResourceType::Alarms).then(|| key.clone())
-        })?;
-        Some(State {
-            account: key.account,
-            region: key.region,
+    /// The records that a group holds, or `None` if the group is of another type.
+    pub fn of_group(backend: &Backend, group: GroupId) -> Option<RecordStore> {
+        let ResourceKey { account, region, .. } = owner_of_group(backend, group)?;
+        Some(RecordStore {
+            account,
+            region,
             group: Some(group),
-            client: client.clone(),
-            env: env.clone(),
+            backend: Arc::new(backend.clone()),
         })
     }
 
@@ -129,7 +139,7 @@ impl State {
     }
 
     /// Reads all records of a type, sorted by name. Beyond 1 MiB they are not one snapshot.
-    pub(crate) async fn scan<R: Record>(&self) -> Result<Vec<(String, R)>, ApiError> {
+    pub async fn scan<R: Record>(&self) -> Result<Vec<(String, R)>, ApiError> {
         let mut records: Vec<(String, R)> = Vec::new();
         for item in self.items::<R>(None).await? {
             records.push(decode(&item.value)?);
@@ -140,40 +150,35 @@ impl State {
     }
 
     /// The items of a type. With an `owner`, those of nearly all other owners are left out.
-    pub(crate) async fn items<R: Record>(
-        &self,
-        owner: Option<&str>,
-    ) -> Result<Vec<Item>, ApiError> {
+    pub async fn items<R: Record>(&self, owner: Option<&str>) -> Result<Vec<Item>, ApiError> {
         let key = key::<R>(owner.unwrap_or_default());
         let prefix = &key[..owner.map_or(TABLE_BYTES, |_| OWNER_BYTES)];
         let padded = |byte| Bytes::from([prefix, &[byte; 16][prefix.len()..]].concat());
         let mut items: Vec<Item> = Vec::new();
+        let Some(store) = self.item_store() else {
+            return Ok(items);
+        };
         loop {
             // A page starts at the last key of the page before.
             let first = items.pop().map_or_else(|| padded(0), |item| item.key);
             let (last, max) = (padded(u8::MAX), u32::MAX);
-            let (page, more) = self.read(ItemsOp::List(ListItems { first, last, max })).await?;
-            items.extend(page);
-            if !more {
+            let page = store.read(ItemsOp::List(ListItems { first, last, max })).await?;
+            items.extend(page.items);
+            if !page.more {
                 return Ok(items);
             }
         }
     }
 
     async fn item(&self, key: Key) -> Result<Option<Item>, ApiError> {
-        let read = ReadItems { key: Bytes::copy_from_slice(&key), ..ReadItems::default() };
-        Ok(self.read(ItemsOp::Read(read)).await?.0.pop())
+        match self.item_store() {
+            Some(store) => store.get(&key).await,
+            None => Ok(None),
+        }
     }
 
-    async fn read(&self, op: ItemsOp) -> Result<(Vec<Item>, bool), ApiError> {
-        let Some(group) = self.group else {
-            return Ok((Vec::new(), false));
-        };
-        match self.client.items(group, op).await {
-            Ok(ItemsAnswer::Found(found)) => Ok((found.items, found.more)),
-            Ok(other) => Err(unexpected_reply(&other)),
-            Err(_) => Err(error::service_unavailable()),
-        }
+    fn item_store(&self) -> Option<ItemStore<'_>> {
+        Some(ItemStore::OfGroup(&self.backend, self.group?))
     }
 }
 
@@ -182,11 +187,11 @@ pub fn hears(wake: Wake) -> bool {
     matches!(wake, Wake::NewLeader | Wake::WorkItem)
 }
 
-/// Asks for a turn if the group has a [`State`] with records of this type.
+/// Asks for a turn if the group has a [`RecordStore`] with records of this type.
 pub fn need<R: Record>(backend: &Backend, group: &Group) -> Need {
-    let has_state = group.kind() == MachineKind::Items
-        && State::of_group(&backend.internal(), &backend.env, group.id()).is_some();
-    if has_state && !local_items::<R>(group).is_empty() { Need::Turn } else { Need::Nothing }
+    let has_records =
+        group.kind() == MachineKind::Items && owner_of_group(backend, group.id()).is_some();
+    if has_records && !local_items::<R>(group).is_empty() { Need::Turn } else { Need::Nothing }
 }
 
 /// The group, if this node leads it.
@@ -195,7 +200,7 @@ pub fn led(groups: &Groups, group: GroupId) -> Option<Arc<Group>> {
 }
 
 /// The items of a type in this node's replica, oldest first. They may be stale. The group must
-/// have a [`State`].
+/// have a [`RecordStore`].
 pub fn local_items<R: Record>(group: &Group) -> Vec<Item> {
     let key = key::<R>("");
     group.replica().read(|machine| {
@@ -226,6 +231,14 @@ fn key<R: Record>(name: &str) -> Key {
 
 fn owner_of(name: &str) -> &str {
     name.split_once(OWNER_END).map_or(name, |(owner, _)| owner)
+}
+
+/// The resource of a group, if the group holds records.
+fn owner_of_group(backend: &Backend, group: GroupId) -> Option<ResourceKey> {
+    backend.catalog.read(|catalog| {
+        let key = catalog.group(group)?.resource.as_ref()?;
+        (key.resource_type() == ResourceType::Alarms).then(|| key.clone())
+    })
 }
 
 fn resource_key(account: &str, region: &str) -> ResourceKey {
