@@ -9,6 +9,7 @@ use api_wire::protocol::{self, Input, OperationSpec};
 use api_wire::types::MessageId;
 use bytes::Bytes;
 use http::request::Parts;
+use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::env::Env;
 
 use super::{Backend, Checks, ManagementCall, Service, Services};
@@ -86,6 +87,12 @@ impl Request<'_> {
         let scope = [service, operation, command, call.caller.account.as_str(), &user_id].join(" ");
         let bound = [&self.invocation[..], scope.as_bytes()].concat();
         Bytes::copy_from_slice(&ring::digest::digest(&ring::digest::SHA256, &bound).as_ref()[..16])
+    }
+
+    /// The key of a resource in the caller's account and region.
+    pub fn own_key(&self, resource_type: ResourceType, name: &str) -> ResourceKey {
+        let caller = &self.call.caller;
+        ResourceKey::new(resource_type, caller.account.as_str(), caller.region.as_str(), name)
     }
 
     /// The id of the caller's user or session. For an unknown access key it is the account.

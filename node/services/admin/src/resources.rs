@@ -37,10 +37,6 @@ pub(crate) fn key_of(arn: &str) -> Option<ResourceKey> {
         "kinesis" => (ResourceType::Stream, arn.resource.strip_prefix("stream/")?),
         _ => return None,
     };
-    (!name.contains(['/', ':'])).then(|| ResourceKey {
-        resource_type: resource_type.into(),
-        account: arn.account.to_owned(),
-        region: arn.region.to_owned(),
-        name: name.to_owned(),
-    })
+    (!name.contains(['/', ':']))
+        .then(|| ResourceKey::new(resource_type, arn.account, arn.region, name))
 }

@@ -19,12 +19,12 @@ use crate::{Context, Result};
 pub(crate) const PAGE_MAX: u32 = 50;
 
 pub(crate) fn key(caller: &Caller, name: &str) -> ResourceKey {
-    ResourceKey {
-        resource_type: ResourceType::Application.into(),
-        account: caller.account.as_str().to_owned(),
-        region: caller.region.as_str().to_owned(),
-        name: name.to_owned(),
-    }
+    ResourceKey::new(
+        ResourceType::Application,
+        caller.account.as_str(),
+        caller.region.as_str(),
+        name,
+    )
 }
 
 /// An application with all changes that were acknowledged before the call.

@@ -96,12 +96,8 @@ pub(crate) fn target(catalog: &CatalogView, arn: Arn<'_>) -> Option<Arc<Target>>
 /// caller may scan. No denial is recorded.
 pub fn scannable_tables(request: &Request<'_>, region: &str, key_name: &str) -> Vec<(String, u64)> {
     let (catalog, access) = (&request.backend.catalog, &request.backend.access);
-    let first = ResourceKey {
-        resource_type: ResourceType::Table.into(),
-        account: request.call.caller.account.to_string(),
-        region: region.to_owned(),
-        name: String::new(),
-    };
+    let first =
+        ResourceKey::new(ResourceType::Table, request.call.caller.account.as_str(), region, "");
     let keys: Vec<_> =
         catalog.read(|c| c.resources(&first, None).filter_map(|one| one.key.clone()).collect());
     let tables = keys.into_iter().filter_map(|key| {

@@ -23,10 +23,10 @@ impl Resource for Table {
 
 /// The catalog key of a table.
 pub(crate) fn table_key(table: &TableRef) -> ResourceKey {
-    ResourceKey {
-        resource_type: ResourceType::Table.into(),
-        account: table.account.to_string(),
-        region: table.region.to_string(),
-        name: table.name().to_owned(),
-    }
+    ResourceKey::new(
+        ResourceType::Table,
+        table.account.as_str(),
+        table.region.as_str(),
+        table.name(),
+    )
 }

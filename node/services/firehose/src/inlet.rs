@@ -29,12 +29,12 @@ pub(crate) async fn accept(
     transfer: Transfer<'_>,
 ) -> Result<usize, TransferError> {
     let Transfer { to, messages, .. } = transfer;
-    let key = ResourceKey {
-        resource_type: ResourceType::DeliveryStream.into(),
-        account: to.account.to_owned(),
-        region: to.region.to_owned(),
-        name: to.resource.strip_prefix("deliverystream/").ok_or(TransferError::Missing)?.to_owned(),
-    };
+    let key = ResourceKey::new(
+        ResourceType::DeliveryStream,
+        to.account,
+        to.region,
+        to.resource.strip_prefix("deliverystream/").ok_or(TransferError::Missing)?,
+    );
     let view = backend.catalog.resource(&key, backend.limits.timeout).await;
     let stream = view.map_err(|_| TransferError::Unavailable)?.and_then(Stream::new);
     let stream =

@@ -28,12 +28,12 @@ pub(crate) type Positions = BTreeMap<u64, u64>;
 
 /// The catalog's name for a stream of the caller.
 pub(crate) fn key(caller: &Caller, name: &str) -> ResourceKey {
-    ResourceKey {
-        resource_type: ResourceType::DeliveryStream.into(),
-        account: caller.account.to_string(),
-        region: caller.region.to_string(),
-        name: name.to_owned(),
-    }
+    ResourceKey::new(
+        ResourceType::DeliveryStream,
+        caller.account.as_str(),
+        caller.region.as_str(),
+        name,
+    )
 }
 
 /// The settings for delivery, with the format that the tags choose.

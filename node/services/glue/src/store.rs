@@ -28,12 +28,8 @@ pub(crate) struct Database<'a> {
 
 impl<'a> Database<'a> {
     pub(crate) fn new(catalog: &'a CatalogView, account: &str, region: &str, name: &str) -> Self {
-        let key = ResourceKey {
-            resource_type: ResourceType::GlueDatabase.into(),
-            account: account.to_owned(),
-            region: region.to_owned(),
-            name: name.to_lowercase(),
-        };
+        let key =
+            ResourceKey::new(ResourceType::GlueDatabase, account, region, &name.to_lowercase());
         Database { catalog, key }
     }
 

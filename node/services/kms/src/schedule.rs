@@ -15,7 +15,7 @@ use raft::machine::catalog::Catalog;
 use raft::types::Millis;
 
 use crate::key::{self, Key, Status};
-use crate::store::{self, Store};
+use crate::store::Store;
 
 const INTERVAL: Duration = Duration::from_secs(2);
 /// While no key is due, keys are read this seldom. A new date is usually days away.
@@ -96,7 +96,7 @@ impl Schedule {
     async fn remove(&self, key: &Key) -> Option<()> {
         let ResourceKey { account, region, .. } = &key.place;
         for alias in self.store.aliases(key) {
-            let alias = store::place(ResourceType::KeyAlias, account, region, &alias);
+            let alias = ResourceKey::new(ResourceType::KeyAlias, account, region, &alias);
             self.execute(CatalogOp::DeleteResource(alias)).await?;
         }
         self.execute(CatalogOp::DeleteResource(key.place.clone())).await

@@ -51,7 +51,7 @@ impl Store {
     }
 
     pub(crate) fn find(&self, name: KeyRef<'_>) -> Result<StoredKey, KeyError> {
-        let at = |kind, own: &str| place(kind, name.account, name.region, own);
+        let at = |kind, own: &str| ResourceKey::new(kind, name.account, name.region, own);
         let id = match name.name {
             KeyName::Id(id) => Some(id.to_owned()),
             KeyName::Alias(alias) if MANAGED_ALIASES.contains(&alias) => Some(managed_id(name)),
@@ -113,7 +113,7 @@ impl Store {
             (key::ROTATION_FROM, &self.catalog.time().0.to_string()),
         ]));
         Some(ResourceRecord {
-            key: Some(place(ResourceType::Key, account, region, &managed_id(name))),
+            key: Some(ResourceKey::new(ResourceType::Key, account, region, &managed_id(name))),
             attributes,
             ..ResourceRecord::default()
         })
@@ -137,7 +137,7 @@ impl Store {
         let mut cached = key.aliases.lock();
         self.catalog.read(|c| {
             if cached.0 != c.version() {
-                let first = place(ResourceType::KeyAlias, account, region, "");
+                let first = ResourceKey::new(ResourceType::KeyAlias, account, region, "");
                 let own = c
                     .resources(&first, None)
                     .filter(|alias| alias.attributes.get(TARGET) == Some(id));
@@ -150,7 +150,7 @@ impl Store {
 
     /// Visits the keys of all accounts in order. The catalog may change between two pages.
     pub(crate) async fn each_key(&self, mut visit: impl FnMut(&ResourceKey, &ResourceRecord)) {
-        let mut next = Some(place(ResourceType::Key, "", "", ""));
+        let mut next = Some(ResourceKey::new(ResourceType::Key, "", "", ""));
         while let Some(first) = next {
             tokio::task::yield_now().await;
             next = self.catalog.read(|c| {
@@ -165,16 +165,6 @@ impl Store {
                 None
             });
         }
-    }
-}
-
-/// The catalog's name for a key or an alias.
-pub(crate) fn place(kind: ResourceType, account: &str, region: &str, name: &str) -> ResourceKey {
-    ResourceKey {
-        resource_type: kind.into(),
-        account: account.to_owned(),
-        region: region.to_owned(),
-        name: name.to_owned(),
     }
 }
 

@@ -288,12 +288,12 @@ fn records(catalog: &Catalog) -> impl Iterator<Item = &ResourceRecord> {
 fn waits_for_lease(catalog: &Catalog, mapping: &Mapping) -> bool {
     let visibility = || {
         let arn = Arn::parse(&mapping.source_arn)?;
-        let queue = catalog.resource(&ResourceKey {
-            resource_type: ResourceType::Queue.into(),
-            account: arn.account.to_owned(),
-            region: arn.region.to_owned(),
-            name: arn.resource.to_owned(),
-        })?;
+        let queue = catalog.resource(&ResourceKey::new(
+            ResourceType::Queue,
+            arn.account,
+            arn.region,
+            arn.resource,
+        ))?;
         let seconds = queue.attributes.get("VisibilityTimeout")?.parse().ok()?;
         Some(Duration::from_secs(seconds))
     };

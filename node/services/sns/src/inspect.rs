@@ -37,12 +37,12 @@ pub fn obstacle(backend: &Backend, topic_arn: &str, to: &Subscription) -> Option
             .is_none()
             .then_some("The function does not exist."),
         "firehose" => {
-            let key = ResourceKey {
-                resource_type: ResourceType::DeliveryStream.into(),
-                account: arn.account.to_owned(),
-                region: arn.region.to_owned(),
-                name: arn.resource.strip_prefix("deliverystream/")?.to_owned(),
-            };
+            let key = ResourceKey::new(
+                ResourceType::DeliveryStream,
+                arn.account,
+                arn.region,
+                arn.resource.strip_prefix("deliverystream/")?,
+            );
             backend
                 .catalog
                 .read(|c| c.resource(&key).is_none())

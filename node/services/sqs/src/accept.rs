@@ -6,7 +6,7 @@ use node_core::meters::Tally;
 use node_core::service::Backend;
 use node_core::service::destinations::{Numbered, Transfer, TransferError};
 use prost::Message as _;
-use raft::command::catalog::ResourceKey;
+use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::command::queue::{Accept, Attributes, Incoming, QueueOp};
 
 use crate::meters;
@@ -18,12 +18,7 @@ pub(crate) async fn accept(
     transfer: Transfer<'_>,
 ) -> Result<usize, TransferError> {
     let Transfer { sender, to, .. } = transfer;
-    let key = ResourceKey {
-        account: to.account.to_owned(),
-        region: to.region.to_owned(),
-        name: to.resource.to_owned(),
-        ..ResourceKey::default()
-    };
+    let key = ResourceKey::new(ResourceType::Queue, to.account, to.region, to.resource);
     let queue = backend.catalog.resource::<Queue>(&key, backend.limits.timeout).await;
     let queue = queue.map_err(|_| TransferError::Unavailable)?;
     let queue = queue.filter(|queue| !queue.settings.fifo).ok_or(TransferError::Missing)?;

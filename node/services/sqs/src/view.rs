@@ -79,12 +79,8 @@ impl QueueViewExt for QueueView {
 
 /// The catalog key of a queue.
 pub fn key_of(queue: &QueueRef) -> ResourceKey {
-    ResourceKey {
-        account: queue.account.to_string(),
-        region: queue.region.to_string(),
-        name: queue.name.to_string(),
-        ..ResourceKey::default()
-    }
+    let (account, region) = (queue.account.as_str(), queue.region.as_str());
+    ResourceKey::new(ResourceType::Queue, account, region, queue.name.as_str())
 }
 
 /// What clients see as the sequence number 0 of a FIFO queue or topic. It never changes, so shown

@@ -134,12 +134,7 @@ impl<'a> StreamRef<'a> {
     }
 
     fn new(account: &str, region: &str, name: &str, created: &'a str) -> StreamRef<'a> {
-        let key = ResourceKey {
-            resource_type: Settings::TYPE.into(),
-            account: account.to_owned(),
-            region: region.to_owned(),
-            name: name.to_owned(),
-        };
+        let key = ResourceKey::new(Settings::TYPE, account, region, name);
         StreamRef { key, created }
     }
 

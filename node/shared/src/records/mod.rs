@@ -242,10 +242,5 @@ fn owner_of_group(backend: &Backend, group: GroupId) -> Option<ResourceKey> {
 }
 
 fn resource_key(account: &str, region: &str) -> ResourceKey {
-    ResourceKey {
-        resource_type: ResourceType::Alarms.into(),
-        account: account.to_owned(),
-        region: region.to_owned(),
-        name: "alarms".to_owned(),
-    }
+    ResourceKey::new(ResourceType::Alarms, account, region, "alarms")
 }

@@ -160,10 +160,10 @@ pub fn range_of(shard: &ShardRecord) -> HashRange {
 
 /// The catalog key of a stream.
 pub fn stream_key(stream: &StreamRef) -> ResourceKey {
-    ResourceKey {
-        resource_type: ResourceType::Stream.into(),
-        account: stream.account.as_str().to_owned(),
-        region: stream.region.as_str().to_owned(),
-        name: stream.name.as_str().to_owned(),
-    }
+    ResourceKey::new(
+        ResourceType::Stream,
+        stream.account.as_str(),
+        stream.region.as_str(),
+        stream.name.as_str(),
+    )
 }

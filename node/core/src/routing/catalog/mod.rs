@@ -94,12 +94,7 @@ impl CatalogView {
 
     /// The resource `name` in the account and region of `arn`, if the local replica knows it.
     pub fn resource_at<R: Resource>(&self, arn: Arn<'_>, name: &str) -> Option<Arc<View<R>>> {
-        self.resource_here(&ResourceKey {
-            resource_type: R::TYPE.into(),
-            account: arn.account.to_owned(),
-            region: arn.region.to_owned(),
-            name: name.to_owned(),
-        })
+        self.resource_here(&ResourceKey::new(R::TYPE, arn.account, arn.region, name))
     }
 
     /// Looks up a resource for an operation on its partitions. The local replica catches up first

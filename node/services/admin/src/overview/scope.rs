@@ -31,12 +31,7 @@ pub(super) struct Scope {
 
 impl Scope {
     pub(super) fn key(&self, of: ResourceType, name: &str) -> ResourceKey {
-        ResourceKey {
-            resource_type: of.into(),
-            account: self.account.clone(),
-            region: self.region.clone(),
-            name: name.to_owned(),
-        }
+        ResourceKey::new(of, &self.account, &self.region, name)
     }
 
     /// The first keys of a type, and whether there are more.

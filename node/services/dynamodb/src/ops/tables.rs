@@ -9,7 +9,7 @@ use api_wire::error;
 use api_wire::types::MessageId;
 use node_core::service::create::create_once_free;
 use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceKey, ResourceType,
+    CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceType,
 };
 use raft::command::items::{ItemsOp, ListItems};
 
@@ -94,13 +94,7 @@ pub(super) async fn list_tables(
     input: list_tables::Input,
 ) -> Result<list_tables::Output> {
     context.catch_up().await?;
-    let caller = &context.call.caller;
-    let first = ResourceKey {
-        resource_type: ResourceType::Table.into(),
-        account: caller.account.to_string(),
-        region: caller.region.to_string(),
-        name: String::new(),
-    };
+    let first = context.own_key(ResourceType::Table, "");
     let names = context.backend.catalog.read(|catalog| {
         let found = catalog.resources(&first, input.after.as_deref());
         let names = found.filter_map(|record| Some(record.key.as_ref()?.name.clone()));

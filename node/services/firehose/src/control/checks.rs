@@ -78,12 +78,12 @@ pub(super) fn open_shards(
     let access = &context.backend.access;
     let allowed = access.check(&role, "kinesis:DescribeStream", &target, &Keys::default());
     allowed.map_err(|denied| invalid(denied.to_string()))?;
-    let key = ResourceKey {
-        resource_type: ResourceType::Stream.into(),
-        account: arn.account.to_owned(),
-        region: arn.region.to_owned(),
-        name: arn.resource.strip_prefix("stream/").ok_or_else(missing)?.to_owned(),
-    };
+    let key = ResourceKey::new(
+        ResourceType::Stream,
+        arn.account,
+        arn.region,
+        arn.resource.strip_prefix("stream/").ok_or_else(missing)?,
+    );
     let count = context.backend.catalog.read(|c| {
         let shards = c.resource(&key)?.stream.as_ref()?.shards.iter();
         Some(shards.filter(|shard| shard.phase() == ShardPhase::Open).count())

@@ -204,12 +204,7 @@ pub fn stream_readers(backend: &Backend, arn: &str, shards: &[ShardRecord]) -> V
     let Some(Arn { account, region, .. }) = Arn::parse(arn) else {
         return Vec::new();
     };
-    let first = ResourceKey {
-        resource_type: ResourceType::DeliveryStream.into(),
-        account: account.to_owned(),
-        region: region.to_owned(),
-        name: String::new(),
-    };
+    let first = ResourceKey::new(ResourceType::DeliveryStream, account, region, "");
     let keys: Vec<_> = backend
         .catalog
         .read(|c| c.resources(&first, None).filter_map(|one| one.key.clone()).collect());

@@ -9,7 +9,7 @@ use api_wire::timestamp::Timestamp;
 use node_core::service::client::unexpected_reply;
 use node_core::service::fresh_invocation;
 use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, CreateResource, Quota, ResourceKey, ResourceType, SetAttributes,
+    CatalogAnswer, CatalogOp, CreateResource, Quota, ResourceType, SetAttributes,
 };
 
 use super::Result;
@@ -24,7 +24,7 @@ pub(super) async fn describe_limits(
     _: DescribeLimitsInput,
 ) -> Result<DescribeLimitsOutput> {
     context.catch_up().await?;
-    let first = own_key(context, ResourceType::Stream);
+    let first = context.own_key(ResourceType::Stream, "");
     let count = |count: u64| u32::try_from(count).unwrap_or(u32::MAX);
     let used = |quota| count(context.backend.catalog.read(|c| c.used(&first, quota)));
     let limit = |quota| count(context.backend.limits.quotas.limit(quota));
@@ -48,7 +48,7 @@ pub(super) async fn describe_account_settings(
 /// The current commitment of the caller's account.
 pub(super) async fn commitment(context: &Context<'_>) -> Result<Commitment> {
     context.catch_up().await?;
-    let key = own_key(context, ResourceType::StreamAccount);
+    let key = context.own_key(ResourceType::StreamAccount, "");
     let time = |name: &str| {
         context.backend.catalog.read(|catalog| {
             let value = catalog.resource(&key)?.attributes.get(name)?;
@@ -67,7 +67,7 @@ pub(super) async fn update_account_settings(
     context: &Context<'_>,
     input: UpdateAccountSettingsInput,
 ) -> Result<UpdateAccountSettingsOutput> {
-    let key = own_key(context, ResourceType::StreamAccount);
+    let key = context.own_key(ResourceType::StreamAccount, "");
     let create = CatalogOp::CreateResource(CreateResource {
         key: Some(key.clone()),
         ..CreateResource::default()
@@ -90,17 +90,5 @@ pub(super) async fn update_account_settings(
             minimum_throughput_billing_commitment: Some(commitment(context).await?),
         }),
         other => Err(unexpected_reply(&other)),
-    }
-}
-
-/// The caller's key with an empty name. It sorts before all of the caller's resources of a type,
-/// and names a singleton resource.
-pub(super) fn own_key(context: &Context<'_>, resource_type: ResourceType) -> ResourceKey {
-    let caller = &context.call.caller;
-    ResourceKey {
-        resource_type: resource_type.into(),
-        account: caller.account.to_string(),
-        region: caller.region.to_string(),
-        name: String::new(),
     }
 }

@@ -8,7 +8,7 @@ use api_kinesis::{
 };
 use api_wire::timestamp::Timestamp;
 use node_streams::{StreamView, StreamViewExt, range_of};
-use raft::command::catalog::{ResourceKey, ResourceType, ShardRecord};
+use raft::command::catalog::{ResourceType, ShardRecord};
 use raft::types::Millis;
 
 use super::{Result, current_stream};
@@ -61,13 +61,7 @@ pub(super) async fn list_streams(
     input: ListStreams,
 ) -> Result<ListStreamsOutput> {
     context.catch_up().await?;
-    let caller = &context.call.caller;
-    let first = ResourceKey {
-        resource_type: ResourceType::Stream.into(),
-        account: caller.account.to_string(),
-        region: caller.region.to_string(),
-        name: String::new(),
-    };
+    let first = context.own_key(ResourceType::Stream, "");
     let (after, now) = (input.page.after().map(StreamName::as_str), context.backend.catalog.time());
     context.backend.catalog.read(|catalog| {
         let streams = catalog.resources(&first, after).filter_map(|record| {
@@ -76,7 +70,12 @@ pub(super) async fn list_streams(
             let status = status(streams::is_resharding(content));
             let mode = StreamSettings::of(&record.attributes).mode;
             let created = Timestamp::from_millis(record.created_ms).unwrap_or_default();
-            Some(StreamSummary::new(StreamRef::own(caller, name), status, mode, created))
+            Some(StreamSummary::new(
+                StreamRef::own(&context.call.caller, name),
+                status,
+                mode,
+                created,
+            ))
         });
         ListStreamsOutput::new(&input.page, streams, now.0)
     })

@@ -12,7 +12,7 @@ use raft::command::catalog::{
 };
 use raft::types::Millis;
 
-use super::{Context, Page, Result, changeable, current, date, key_error, key_ref, own};
+use super::{Context, Page, Result, changeable, current, date, key_error, key_ref};
 use crate::key::{self, attributes};
 use crate::store::{MANAGED_ALIASES, TARGET};
 
@@ -21,7 +21,7 @@ const KEY_ALIASES_MAX: usize = 50;
 
 pub(super) async fn create_alias(context: &Context<'_>, input: CreateAliasInput) -> Result<Done> {
     let id = target(context, &input.alias_name, &input.target_key_id).await?;
-    let place = own(context, ResourceType::KeyAlias, &input.alias_name);
+    let place = context.own_key(ResourceType::KeyAlias, &input.alias_name);
     let message = format!("An alias with the name {} already exists", key::arn(&place));
     let create = CreateResource {
         key: Some(place),
@@ -41,7 +41,7 @@ pub(super) async fn update_alias(context: &Context<'_>, input: UpdateAliasInput)
     let old = context.service.store.find(key_ref(context, &input.alias_name)?);
     old.map_err(|_| errors::not_found("Alias", &input.alias_name))?;
     let set = SetAttributes {
-        key: Some(own(context, ResourceType::KeyAlias, &input.alias_name)),
+        key: Some(context.own_key(ResourceType::KeyAlias, &input.alias_name)),
         changes: attributes([(TARGET, &id)]),
         version: 0,
     };
@@ -51,7 +51,7 @@ pub(super) async fn update_alias(context: &Context<'_>, input: UpdateAliasInput)
 pub(super) async fn delete_alias(context: &Context<'_>, input: DeleteAliasInput) -> Result<Done> {
     checks::alias_name(&input.alias_name)?;
     context.catch_up().await?;
-    let place = own(context, ResourceType::KeyAlias, &input.alias_name);
+    let place = context.own_key(ResourceType::KeyAlias, &input.alias_name);
     execute(context, CatalogOp::DeleteResource(place)).await
 }
 
@@ -67,14 +67,14 @@ pub(super) async fn list_aliases(
     let entry = |name: &str, id: Option<&String>, record: Option<&ResourceRecord>| {
         let entry = || AliasListEntry {
             alias_name: Some(name.to_owned()),
-            alias_arn: Some(key::arn(&own(context, ResourceType::KeyAlias, name))),
+            alias_arn: Some(key::arn(&context.own_key(ResourceType::KeyAlias, name))),
             target_key_id: id.cloned(),
             creation_date: record.and_then(|record| date(Millis(record.created_ms))),
             last_updated_date: record.and_then(|record| date(Millis(record.modified_ms))),
         };
         (wanted.is_none() || wanted.as_ref() == id).then(|| (name.to_owned(), entry()))
     };
-    let first = own(context, ResourceType::KeyAlias, "");
+    let first = context.own_key(ResourceType::KeyAlias, "");
     let mut entries: BTreeMap<_, _> = context.backend.catalog.read(|c| {
         let stored = c.resources(&first, Some(&page.after)).filter_map(|alias| {
             entry(&alias.key.as_ref()?.name, alias.attributes.get(TARGET), Some(alias))

@@ -3,14 +3,13 @@
 use api_kms::*;
 use api_wire::error::ApiError;
 use api_wire::types::Blob;
-use raft::command::catalog::ResourceType;
+use raft::command::catalog::{ResourceKey, ResourceType};
 
 use super::permissions::Usage;
 use super::{Context, Result, grants, key_error, key_ref};
 use crate::cipher::{self, Header};
 use crate::key::{self, Key};
 use crate::permission::{Detail, Permission};
-use crate::store;
 
 const ALGORITHM: Option<EncryptionAlgorithmSpec> = Some(EncryptionAlgorithmSpec::SymmetricDefault);
 const SAME_KEY: &str = "kms:ReEncryptOnSameKey";
@@ -170,7 +169,7 @@ fn usage<'a>(operation: &'a str, id: &str, pairs: &'a Pairs) -> Result<Usage<'a>
 fn key_of(ciphertext: &Blob, region: &str) -> Result<String> {
     let invalid = || ApiError::new(&specs::INVALID_CIPHERTEXT, "KMS did not make this ciphertext.");
     let header = Header::of(&ciphertext.0).ok_or_else(invalid)?;
-    Ok(key::arn(&store::place(ResourceType::Key, &header.account, region, &header.key_id)))
+    Ok(key::arn(&ResourceKey::new(ResourceType::Key, &header.account, region, &header.key_id)))
 }
 
 /// The ciphertext, and the id of its key material.

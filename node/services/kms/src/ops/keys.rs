@@ -10,7 +10,7 @@ use raft::command::catalog::{CreateResource, ResourceRecord, ResourceType};
 use raft::types::Millis;
 
 use super::permissions::{Usage, plain};
-use super::{Context, Page, Result, date, grants, key_error, key_id, own, policies, update};
+use super::{Context, Page, Result, date, grants, key_error, key_id, policies, update};
 use crate::key::{self, DELETE_AT, DESCRIPTION, Key, STATE, Status, attributes};
 
 pub(super) async fn create_key(
@@ -22,7 +22,7 @@ pub(super) async fn create_key(
     let default = policy::default(context.call.caller.account.as_str());
     let description = input.description.unwrap_or_default();
     let record = ResourceRecord {
-        key: Some(own(context, ResourceType::Key, &id)),
+        key: Some(context.own_key(ResourceType::Key, &id)),
         attributes: key::new(input.policy.as_ref().unwrap_or(&default), &description),
         tags: checks::tags(input.tags.unwrap_or_default())?,
         ..ResourceRecord::default()
@@ -62,7 +62,7 @@ pub(super) async fn list_keys(
     checks::not_given(&[("keys that are shared through AWS RAM", shared)])?;
     let page = Page::of(context, input.marker, input.limit)?;
     context.catch_up().await?;
-    let first = own(context, ResourceType::Key, "");
+    let first = context.own_key(ResourceType::Key, "");
     let (keys, next_marker) = context.backend.catalog.read(|c| {
         page.take(c.resources(&first, Some(&page.after)).filter_map(|record| {
             let place = Status::of(record).state.and(record.key.as_ref())?;

@@ -6,12 +6,12 @@ use api_wire::page::{self, List};
 use api_wire::timestamp::Timestamp;
 use node_core::keys::KeyError;
 use node_core::service::update::{Attributes, set_attributes};
-use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
+use raft::command::catalog::ResourceRecord;
 use raft::types::Millis;
 
 use crate::Kms;
 use crate::key::Key;
-use crate::store::{self, StoredKey};
+use crate::store::StoredKey;
 
 mod aliases;
 mod crypto;
@@ -97,12 +97,6 @@ fn key_error(error: KeyError) -> ApiError {
         KeyError::Denied(message) => return api_kms::SERVICE.unauthorized(message),
     };
     ApiError::new(spec, error.to_string())
-}
-
-/// The catalog's name for a key or an alias of the caller.
-fn own(context: &Context<'_>, kind: ResourceType, name: &str) -> ResourceKey {
-    let caller = &context.call.caller;
-    store::place(kind, caller.account.as_str(), caller.region.as_str(), name)
 }
 
 /// The cluster's time. A node with a wrong clock must not shorten a waiting period.

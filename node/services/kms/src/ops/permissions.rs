@@ -6,7 +6,7 @@ use node_core::access::{Keys, Mode, Target, request_tags, tag_keys};
 use node_core::routing::catalog::Resource;
 use raft::command::catalog::ResourceType;
 
-use super::{Context, Result, crypto, grants, key_error, key_id, key_ref, keys, own};
+use super::{Context, Result, crypto, grants, key_error, key_id, key_ref, keys};
 use crate::Kms;
 use crate::grant::Constraint;
 use crate::key::{self, Key};
@@ -154,7 +154,7 @@ fn on_account(context: &Context<'_>, action: &str, keys: Keys) -> Result<()> {
 
 fn on_alias(context: &Context<'_>, alias: &str) -> Result<()> {
     checks::alias_name(alias)?;
-    let target = Target::named(key::arn(&own(context, ResourceType::KeyAlias, alias)));
+    let target = Target::named(key::arn(&context.own_key(ResourceType::KeyAlias, alias)));
     context.authorize(&context.action(), &target, &Keys::default())
 }
 

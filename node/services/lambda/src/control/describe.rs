@@ -5,7 +5,7 @@ use std::sync::Arc;
 use api_lambda::*;
 use api_wire::timestamp::utc;
 use api_wire::validation::Enumeration;
-use raft::command::catalog::{ResourceKey, ResourceType};
+use raft::command::catalog::ResourceType;
 
 use super::{Page, Result, current, qualified, unqualified};
 use crate::function::{Function, FunctionName, Version};
@@ -58,12 +58,8 @@ pub(crate) async fn list_functions(
     ensure!(input.master_region.is_none(), "MasterRegion is not supported.");
     let page = Page::new(context, input.marker, input.max_items)?;
     context.catch_up().await?;
-    let first = ResourceKey {
-        resource_type: ResourceType::Function.into(),
-        account: context.call.caller.account.to_string(),
-        region: context.call.caller.region.to_string(),
-        name: page.after.split(' ').next().unwrap_or_default().to_owned(),
-    };
+    let first =
+        context.own_key(ResourceType::Function, page.after.split(' ').next().unwrap_or_default());
     let keys = context.backend.catalog.read(|c| {
         let keys = c.all_from(first.clone()).filter_map(|record| record.key.clone());
         let own = keys.take_while(|key| key.account == first.account && key.region == first.region);

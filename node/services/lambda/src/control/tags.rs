@@ -47,12 +47,7 @@ fn taggable(context: &Context<'_>, given: &str) -> Result<Taggable> {
         ["event-source-mapping", uuid] => (ResourceType::EventSourceMapping, uuid),
         _ => return Err(invalid("Only unqualified functions and mappings have tags.")),
     };
-    let key = ResourceKey {
-        resource_type: resource_type.into(),
-        account: arn.account.to_owned(),
-        region: arn.region.to_owned(),
-        name: name.to_owned(),
-    };
+    let key = ResourceKey::new(resource_type, arn.account, arn.region, name);
     Ok(Taggable { key, tags_max: TAGS_MAX, too_many: too_many(), missing: missing(given) })
 }
 

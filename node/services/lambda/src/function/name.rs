@@ -58,12 +58,7 @@ impl FunctionName {
 
     fn new(account: &str, region: &str, name: &str, rest: &[&str]) -> Option<FunctionName> {
         (rest.len() <= 1 && !name.is_empty() && rest != [""]).then(|| FunctionName {
-            key: ResourceKey {
-                resource_type: ResourceType::Function.into(),
-                account: account.to_owned(),
-                region: region.to_owned(),
-                name: name.to_owned(),
-            },
+            key: ResourceKey::new(ResourceType::Function, account, region, name),
             qualifier: rest.first().copied().map(str::to_owned),
         })
     }

@@ -122,10 +122,5 @@ pub(super) fn key_of(request: &Request<'_>, uuid: &str) -> ResourceKey {
 }
 
 pub(super) fn key(account: &str, region: &str, uuid: &str) -> ResourceKey {
-    ResourceKey {
-        resource_type: ResourceType::EventSourceMapping.into(),
-        account: account.to_owned(),
-        region: region.to_owned(),
-        name: uuid.to_owned(),
-    }
+    ResourceKey::new(ResourceType::EventSourceMapping, account, region, uuid)
 }

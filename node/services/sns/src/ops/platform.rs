@@ -21,7 +21,7 @@ use node_core::service::random_id;
 use node_shared::items::{ItemContent, ItemStore, PutOutcome};
 use prost::Message;
 use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceKey, ResourceType,
+    CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceType,
 };
 use raft::command::items::{Device, Item};
 
@@ -113,13 +113,7 @@ pub(super) async fn list_platform_applications(
     input: list_platform_applications::Input,
 ) -> Result<list_platform_applications::Output> {
     context.catch_up().await?;
-    let caller = &context.call.caller;
-    let first = ResourceKey {
-        resource_type: ResourceType::PlatformApplication.into(),
-        account: caller.account.to_string(),
-        region: caller.region.to_string(),
-        name: String::new(),
-    };
+    let first = context.own_key(ResourceType::PlatformApplication, "");
     let after = input.page.after().map(|last| application_key(last).name);
     let applications: Vec<_> = context.backend.catalog.read(|catalog| {
         let found = catalog.resources(&first, after.as_deref()).take(PAGE_LENGTH + 1);

@@ -6,7 +6,7 @@ use api_sns::topic_name::TopicName;
 use api_sns::{create_topic, delete_topic, errors, list_topics};
 use node_core::service::create::create_once_free;
 use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceKey, ResourceType,
+    CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceType,
 };
 
 use super::{Context, Result, unexpected_reply};
@@ -76,17 +76,11 @@ pub(super) async fn own_topics(
     max: usize,
 ) -> Result<Vec<TopicRef>> {
     context.catch_up().await?;
-    let caller = &context.call.caller;
-    let first = ResourceKey {
-        resource_type: ResourceType::Topic.into(),
-        account: caller.account.to_string(),
-        region: caller.region.to_string(),
-        name: String::new(),
-    };
+    let first = context.own_key(ResourceType::Topic, "");
     let topics = context.backend.catalog.read(|catalog| {
         let topics = catalog.resources(&first, after.map(TopicName::as_str));
         let names = topics.filter_map(|topic| TopicName::parse(&topic.key.as_ref()?.name));
-        let topics = names.map(|name| TopicRef::own(caller, name));
+        let topics = names.map(|name| TopicRef::own(&context.call.caller, name));
         topics.take(max).collect()
     });
     Ok(topics)

@@ -24,12 +24,12 @@ impl Resource for PlatformApplication {
 
 /// The catalog key of a platform application.
 pub(crate) fn application_key(application: &ApplicationRef) -> ResourceKey {
-    ResourceKey {
-        resource_type: ResourceType::PlatformApplication.into(),
-        account: application.account.to_string(),
-        region: application.region.to_string(),
-        name: format!("{}/{}", application.platform, application.name),
-    }
+    ResourceKey::new(
+        ResourceType::PlatformApplication,
+        application.account.as_str(),
+        application.region.as_str(),
+        &format!("{}/{}", application.platform, application.name),
+    )
 }
 
 /// The platform application that a catalog key names.

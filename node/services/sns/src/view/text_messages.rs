@@ -26,10 +26,5 @@ impl Resource for TextMessages {
 
 /// The catalog key of an account's SMS resource.
 pub(crate) fn text_messages_key(account: &str, region: &str) -> ResourceKey {
-    ResourceKey {
-        resource_type: ResourceType::TextMessages.into(),
-        account: account.to_owned(),
-        region: region.to_owned(),
-        name: NAME.to_owned(),
-    }
+    ResourceKey::new(ResourceType::TextMessages, account, region, NAME)
 }

@@ -59,12 +59,12 @@ impl TopicViewExt for TopicView {
 
 /// The catalog key of a topic.
 pub(crate) fn topic_key(topic: &TopicRef) -> ResourceKey {
-    ResourceKey {
-        resource_type: ResourceType::Topic.into(),
-        account: topic.account.to_string(),
-        region: topic.region.to_string(),
-        name: topic.name.to_string(),
-    }
+    ResourceKey::new(
+        ResourceType::Topic,
+        topic.account.as_str(),
+        topic.region.as_str(),
+        topic.name.as_str(),
+    )
 }
 
 /// The topic that a catalog key names.

@@ -10,7 +10,7 @@ use api_wire::endpoint::Endpoint;
 use api_wire::types::{AccountId, Region};
 use http::header::USER_AGENT;
 use node_core::routing::catalog::Partition;
-use raft::command::catalog::{CatalogAnswer, CatalogOp, CreateResource, ResourceKey};
+use raft::command::catalog::{CatalogAnswer, CatalogOp, CreateResource, ResourceKey, ResourceType};
 use raft::command::queue::{Outcome, Purge, QueueAnswer, QueueOp};
 
 use super::{
@@ -137,12 +137,7 @@ pub(super) async fn list_queues(
     let page = input.page(caller)?;
     // The list must include a queue that was just created through another node.
     context.catch_up().await?;
-    let first = ResourceKey {
-        account: caller.account.to_string(),
-        region: caller.region.to_string(),
-        name: input.prefix.clone(),
-        ..ResourceKey::default()
-    };
+    let first = context.own_key(ResourceType::Queue, &input.prefix);
     Ok(context.backend.catalog.read(|catalog| {
         let queues = catalog.resources(&first, page.after());
         let names = queues.filter_map(|queue| Some(queue.key.as_ref()?.name.as_str()));

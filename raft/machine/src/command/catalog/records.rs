@@ -173,6 +173,12 @@ pub struct ResourceKey {
 }
 
 impl ResourceKey {
+    /// With an empty name, the key sorts before all resources of its type, account and region.
+    pub fn new(resource_type: ResourceType, account: &str, region: &str, name: &str) -> Self {
+        let (account, region, name) = (account.to_owned(), region.to_owned(), name.to_owned());
+        ResourceKey { resource_type: resource_type.into(), account, region, name }
+    }
+
     /// The function or application that owns this code. Code is named `OWNER.UUID`.
     pub fn code_owner(&self) -> Option<ResourceKey> {
         let mut owner = self.with_type(match self.resource_type() {

@@ -20,12 +20,12 @@ use crate::destinations::Role;
 /// The key of the stream that a stream's or a consumer's ARN names.
 pub(super) fn key(source_arn: &str) -> Option<ResourceKey> {
     let arn = Arn::parse(source_arn)?;
-    Some(ResourceKey {
-        resource_type: ResourceType::Stream.into(),
-        account: arn.account.to_owned(),
-        region: arn.region.to_owned(),
-        name: arn.resource.strip_prefix("stream/")?.split('/').next()?.to_owned(),
-    })
+    Some(ResourceKey::new(
+        ResourceType::Stream,
+        arn.account,
+        arn.region,
+        arn.resource.strip_prefix("stream/")?.split('/').next()?,
+    ))
 }
 
 pub(super) fn find(backend: &Backend, source_arn: &str) -> Option<Arc<View<Stream>>> {

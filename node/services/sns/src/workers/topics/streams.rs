@@ -27,12 +27,12 @@ pub(super) struct Stream {
 impl Stream {
     pub(super) fn new(arn: &str, role: String) -> Option<Stream> {
         let arn = Arn::parse(arn)?;
-        let key = ResourceKey {
-            resource_type: ResourceType::DeliveryStream.into(),
-            account: arn.account.to_owned(),
-            region: arn.region.to_owned(),
-            name: arn.resource.strip_prefix("deliverystream/")?.to_owned(),
-        };
+        let key = ResourceKey::new(
+            ResourceType::DeliveryStream,
+            arn.account,
+            arn.region,
+            arn.resource.strip_prefix("deliverystream/")?,
+        );
         Some(Stream { key, role })
     }
 }
