@@ -98,8 +98,8 @@ impl<'a> ItemStore<'a> {
         self.execute(ItemsOp::Remove(RemoveItem { key })).await.map(drop)
     }
 
-    /// Reads an item, and writes what `change` returns. After a conflict it starts again. If another
-    /// item has the new alias, it writes nothing and returns that item.
+    /// Reads an item, and writes what `change` returns. After a conflict it starts again. If
+    /// another item has the new alias, it writes nothing and returns that item.
     ///
     /// # Errors
     /// Those of `change`. Throttling if conflicts last until the timeout of requests.

@@ -12,6 +12,7 @@ mod clocks;
 mod command_line;
 mod conformance;
 mod container;
+mod contention;
 mod dead_letters;
 mod dev;
 mod endpoints;

@@ -79,8 +79,8 @@ impl Request<'_> {
         }
     }
 
-    /// The idempotency key for one of the call's commands to the catalog, bound to the operation and
-    /// the caller. Clients choose their keys, and a remembered answer can hold a secret.
+    /// The idempotency key for one of the call's commands to the catalog, bound to the operation
+    /// and the caller. Clients choose their keys, and a remembered answer can hold a secret.
     pub(super) fn invocation_for(&self, command: &str) -> Bytes {
         let (call, user_id) = (&self.call, self.requester.identity.principal.user_id());
         let (service, operation) = (call.framing.service.signing_name, call.operation.0.name);
