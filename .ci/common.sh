@@ -9,6 +9,9 @@ export CARGO_PROFILE_DEV_DEBUG=false CARGO_PROFILE_RELEASE_DEBUG=false
 # No check measures speed, so skip the optimisation across codegen units.
 export CARGO_PROFILE_RELEASE_LTO=off
 
+# The arguments with which every script builds in the profile `dev`, so that they share one build.
+BUILD=(--locked --config "$(realpath "$(dirname "${BASH_SOURCE[0]}")")/cargo.toml")
+
 as_root() {
     if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi
 }

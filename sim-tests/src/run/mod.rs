@@ -117,7 +117,7 @@ mod tests {
     /// `.ci/run` plays many more.
     #[test]
     fn a_short_run_with_a_fault_breaks_no_rule() {
-        let cut = Cut { load_s: Some(4), clients: Some(vec![0]), only: None };
+        let cut = Cut { load_s: Some(6), clients: Some(vec![0, 1]), only: None };
         let outcome = worker::play(Scenario::draw(2).with_workload("standard").cut(&cut));
         let violations: Vec<_> = outcome.violations.iter().map(ToString::to_string).collect();
         assert_eq!(violations, [""; 0]);
