@@ -29,7 +29,6 @@ mod rounds;
 mod segments;
 mod series;
 mod threads;
-mod tier;
 mod versions;
 mod video;
 

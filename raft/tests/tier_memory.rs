@@ -1,12 +1,17 @@
 //! The memory of a full shard's year in a bucket: 33 TB, in objects of 64 MiB.
 
+use std::path::Path;
+use std::process::Command;
+use std::sync::Arc;
+
+use bytes::Bytes;
 use raft::command::Batch;
 use raft::command::shard::{Configure, PutRecords, RecordEntry, ShardCommand, ShardOp};
+use raft::env::Env;
 use raft::machine::tier::Policy;
-use raft::machine::{FromFiles, Skip};
-use raft::types::Millis;
-
-use super::*;
+use raft::machine::{Delta, FromFiles, Machine, MachineKind, Skip};
+use raft::store::{BlobOptions, BlobStore, FileStore, FileStoreOptions, Store};
+use raft::types::{GroupId, Millis};
 
 const CHILD_DIRECTORY: &str = "MILLRACE_TEST_STORE_TIER";
 const OBJECT_MS: u64 = 64_000;
@@ -15,7 +20,6 @@ const YEAR_OBJECTS: u64 = 365 * 86_400_000 / OBJECT_MS;
 /// The test binary starts itself, so that the peak is the load's.
 #[test]
 fn a_year_of_objects_loads_in_under_100_mib() {
-    let objects = std::env::var("MILLRACE_TEST_FULL").map_or(YEAR_OBJECTS / 16, |_| YEAR_OBJECTS);
     if let Ok(directory) = std::env::var(CHILD_DIRECTORY) {
         let store = store_in(Path::new(&directory));
         let load = |group| store.load_machine(GroupId(group), MachineKind::Shard).unwrap();
@@ -23,19 +27,22 @@ fn a_year_of_objects_loads_in_under_100_mib() {
         load(1);
         let before = peak_kib();
         let (_, shard) = load(2).unwrap();
-        let mib = (peak_kib() - before) * YEAR_OBJECTS / objects / 1024;
-        let kept_mib = (shard.memory_bytes() * YEAR_OBJECTS / objects) >> 20;
-        println!("a year, from {objects} objects: {mib} MiB to load, {kept_mib} MiB to keep");
-        assert_eq!((shard.objects().unwrap().len() as u64, shard.stored_bytes()), (objects, 0));
+        let mib = (peak_kib() - before) / 1024;
+        let kept_mib = shard.memory_bytes() >> 20;
+        println!("a year: {mib} MiB to load, {kept_mib} MiB to keep");
+        assert_eq!(
+            (shard.objects().unwrap().len() as u64, shard.stored_bytes()),
+            (YEAR_OBJECTS, 0)
+        );
         return assert!(mib < 100);
     }
     let dir = tempfile::tempdir().unwrap();
-    for (group, objects) in [(1, 100), (2, objects)] {
+    for (group, objects) in [(1, 100), (2, YEAR_OBJECTS)] {
         let whole = Delta::whole(shard_with(objects).rows());
         store_in(dir.path()).write(GroupId(group), Bytes::new(), whole).unwrap();
     }
     let child = Command::new(std::env::current_exe().unwrap())
-        .args(["tier::a_year_of_objects", "--nocapture"])
+        .args(["tier_memory::a_year_of_objects", "--nocapture"])
         .env(CHILD_DIRECTORY, dir.path())
         .output()
         .unwrap();
@@ -68,8 +75,11 @@ fn shard_with(objects: u64) -> Machine {
 }
 
 fn store_in(path: &Path) -> BlobStore {
-    let (rows, disk) = (Arc::new(open(&path.join("rows"))), Env::real().unwrap().disk);
-    BlobStore::open(rows, disk, &path.join("blocks"), BlobOptions::default()).unwrap()
+    let Env { disk, random, .. } = Env::real().unwrap();
+    let rows =
+        FileStore::open(disk.clone(), random, &path.join("rows"), FileStoreOptions::default());
+    BlobStore::open(Arc::new(rows.unwrap()), disk, &path.join("blocks"), BlobOptions::default())
+        .unwrap()
 }
 
 fn peak_kib() -> u64 {
