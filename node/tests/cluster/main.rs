@@ -20,7 +20,6 @@ mod events;
 mod failover;
 mod front;
 mod kms;
-mod levels;
 mod metrics;
 mod parked;
 mod partitions;

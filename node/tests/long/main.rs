@@ -9,5 +9,6 @@ mod elastic;
 mod failover;
 mod growth;
 mod in_flight;
+mod levels;
 mod living;
 mod streams;
