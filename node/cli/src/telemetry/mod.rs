@@ -9,11 +9,11 @@ use tracing_subscriber::EnvFilter;
 pub mod watchdog;
 
 /// The log filter unless `MILLRACE_LOG` is set. openraft logs every election step of every group at
-/// `info`. Its warnings are about unreachable peers, which links already report. Its front end logs
-/// an error when a request reaches a replica that is closing. The journal reports sled's failures
-/// itself. retina logs cameras' URLs, which may hold passwords.
-const DEFAULT_FILTER: &str =
-    "info,openraft=error,openraft::raft::raft_inner=off,h2=warn,hyper=warn,sled=off,retina=off";
+/// `info`. Its warnings are about unreachable peers, which links already report. Its front end and
+/// its heartbeat worker log an error when they reach a replica that is closing. The journal reports
+/// sled's failures itself. retina logs cameras' URLs, which may hold passwords.
+const DEFAULT_FILTER: &str = "info,openraft=error,openraft::raft::raft_inner=off,\
+    openraft::core::heartbeat::worker=off,h2=warn,hyper=warn,sled=off,retina=off";
 
 /// Log formats.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
