@@ -14,7 +14,7 @@ use std::path::Path;
 use std::process::{Child, Command};
 use std::time::Duration;
 
-use harness::{Dev, Ports, millrace_command, poll, raw, root, run};
+use harness::{Cluster, Dev, Ports, millrace_command, poll, raw, root, run};
 use rustix::process::{Pid, Signal, kill_process};
 use tempfile::TempDir;
 
@@ -75,8 +75,10 @@ impl WithStore {
 struct Background(Child);
 
 impl Background {
-    fn start(command: &mut Command) -> Background {
-        Background(command.spawn().unwrap())
+    /// Its log goes to the cluster's directory, which a failed test keeps.
+    fn start(cluster: &Cluster, command: &mut Command) -> Background {
+        let log = fs::File::create(cluster.directory().join("command.log")).unwrap();
+        Background(command.stderr(log).spawn().unwrap())
     }
 }
 

@@ -35,7 +35,7 @@ fn an_alarm_starts_workers() {
     fs::create_dir(&started).unwrap();
     let worker = r#"touch "$MILLRACE_INSTANCE_ID"; exec sleep 600"#;
     let mut supervisor = command(nodes[2], &["workers", "fleet", "--", "sh", "-c", worker]);
-    let _supervisor = Background::start(supervisor.current_dir(&started));
+    let _supervisor = Background::start(&cluster, supervisor.current_dir(&started));
 
     let point = json!({"MetricName": "Backlog", "Value": 500, "StorageResolution": 1});
     let workers = poll::until(LIMIT, "two workers", || {
