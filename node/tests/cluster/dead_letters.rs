@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use aws_sdk_sqs::Client;
 use aws_sdk_sqs::types::{QueueAttributeName, SendMessageBatchRequestEntry};
-use harness::{Balancer, Cluster, Load, client};
+use harness::{Balancer, Cluster, FAILOVER, Load, client};
 
 const MESSAGES: usize = 600;
 /// Messages a second, so that the task outlives its leader's death.
@@ -22,7 +22,7 @@ const DEAD: &str = "move-dead";
 #[tokio::test(flavor = "multi_thread")]
 async fn dead_letters_survive_their_leader_on_both_ways() {
     Load::Busy.reserve();
-    let mut cluster = Cluster::start(3);
+    let mut cluster = Cluster::start_with(3, &FAILOVER);
     let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
     let sqs = client(balancer.endpoint());
     let dead = create(&sqs, DEAD, None).await;
