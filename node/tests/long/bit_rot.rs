@@ -37,7 +37,7 @@ fn flipped_bits_on_all_encrypted_nodes_are_repaired() {
 
 #[test]
 fn flipped_bits_in_linked_segments_are_repaired() {
-    survive_flipped_bits(Storage::Segments, 64, 6);
+    survive_flipped_bits(Storage::Segments, 256, 30);
 }
 
 fn survive_flipped_bits(storage: Storage, records: u64, flips: u64) {

@@ -22,8 +22,9 @@ const PAUSE: Duration = Duration::from_millis(500);
 #[test]
 fn shards_follow_the_load() {
     Load::Heavy.reserve();
-    let flags = ["--split-after-seconds", "1", "--merge-after-seconds", "4"];
-    let cluster = Cluster::start_with(3, &flags);
+    // Merges of the quiet shards would offset the splits, so they are switched on later.
+    let flags = ["--split-after-seconds", "1", "--merge-after-seconds", "3600"];
+    let mut cluster = Cluster::start_with(3, &flags);
     let nodes = cluster.addresses();
     call(nodes[0], "CreateStream", &json!({ "StreamName": STREAM }));
     poll::until(LIMIT, "the first shards", || (open(nodes[1]) == AT_FIRST).then_some(())).unwrap();
@@ -39,6 +40,11 @@ fn shards_follow_the_load() {
         (open(nodes[0]) >= 2 * AT_FIRST).then_some(())
     })
     .unwrap();
+    for node in 0..3 {
+        cluster.kill(node);
+        cluster.set_flag(node, "--merge-after-seconds", Some("4"));
+    }
+    cluster.restart(&[0, 1, 2]);
     // Little, but something for each shard: those that nobody uses stay as they are.
     poll::until(LIMIT, "fewer shards", || {
         put_some(KEYS);
@@ -68,13 +74,23 @@ fn shards_follow_the_load() {
 /// Puts records with these numbers, each under the key that its number has.
 fn put_records(node: SocketAddr, numbers: Range<usize>) {
     let record = |number: usize| {
-        let key = (number % KEYS).to_string();
-        json!({ "PartitionKey": key, "Data": base64(&number.to_string()) })
+        let key = number % KEYS;
+        json!({ "PartitionKey": key.to_string(), "ExplicitHashKey": hash_key(key).to_string(), "Data": base64(&number.to_string()) })
     };
     let records: Vec<Value> = numbers.map(record).collect();
     let input = json!({ "StreamName": STREAM, "Records": records });
     let put = call(node, "PutRecords", &input);
     assert_eq!(put["FailedRecordCount"], 0, "{put}");
+}
+
+/// Most keys crowd at the low end, and each split there separates another one. So one shard has most
+/// of the load, and even a slow machine keeps it busy.
+fn hash_key(key: usize) -> u128 {
+    match key {
+        0 => u128::MAX,
+        1 => u128::MAX / 3 * 2,
+        _ => u128::MAX >> (key - 1),
+    }
 }
 
 fn base64(text: &str) -> String {
