@@ -149,11 +149,16 @@ impl Entry {
     }
 
     /// A chunk whose row is not written yet. The caller says which payloads are live.
-    pub(super) fn new(file: u64, list_at: u64, list: &[u8], payloads: u64) -> Entry {
+    pub(super) fn new(
+        file: u64,
+        [list_at, copy_at]: [u64; 2],
+        list: &[u8],
+        payloads: u64,
+    ) -> Entry {
         Entry {
             file,
             list_at,
-            copy_at: list_at + list.len() as u64,
+            copy_at,
             list_bytes: u32::try_from(list.len()).expect("a list is far smaller than 4 GiB"),
             list_checksum: crc32c::crc32c(list),
             payloads,

@@ -219,11 +219,12 @@ impl ActiveFile {
 
     /// Appends a chunk's list twice, because no other replica has it.
     pub(super) fn append_list(&mut self, list: &[u8], payloads: u64) -> Result<Entry, StoreError> {
-        let entry = Entry::new(self.number, self.end, list, payloads);
-        // The second copy replaces a damaged first one.
+        let list_at = self.end;
         self.append(list)?;
+        // The second copy replaces a damaged first one. An encrypted file has padding before it.
+        let copy_at = self.end;
         self.append(list)?;
-        Ok(entry)
+        Ok(Entry::new(self.number, [list_at, copy_at], list, payloads))
     }
 
     /// Frees what a failed write has appended after `end`. Those bytes were the last free ones of
