@@ -72,6 +72,32 @@ fn concurrent_changes_all_take_effect_once() {
     assert_eq!(parsed(dynamodb("GetItem", item))["Item"]["writes"]["N"], WRITERS.to_string());
 }
 
+/// Deleting a user first rewrites the policies that name it. A retry must not do that again.
+#[test]
+fn a_repeated_deletion_leaves_a_new_user_of_that_name_alone() {
+    let cluster = Cluster::start(1);
+    let node = cluster.addresses()[0];
+    let iam = |action: &str| Call::query("2010-05-08", &format!("{action}&UserName=bob"));
+    let sqs =
+        |operation: &str, input| Call::json("1.0", "AmazonSQS", operation, input).send(node, 1);
+    let delete = iam("DeleteUser");
+    iam("CreateUser").send(node, 1);
+    delete.send(node, 1);
+    iam("CreateUser").send(node, 1);
+    let principal = json!({"AWS": "arn:aws:iam::000000000000:user/bob"});
+    let allow =
+        json!({"Effect": "Allow", "Principal": principal, "Action": "sqs:*", "Resource": "*"});
+    let policy = json!({"Version": "2012-10-17", "Statement": [allow]}).to_string();
+    let created = sqs("CreateQueue", json!({"QueueName": "q", "Attributes": {"Policy": policy}}));
+    let mut query: Value = serde_json::from_str(&created).unwrap();
+    query["AttributeNames"] = json!(["Policy"]);
+
+    delete.send(node, 2);
+    iam("GetUser").send(node, 1);
+    let policy = sqs("GetQueueAttributes", query);
+    assert!(policy.contains("user/bob"), "{policy}");
+}
+
 /// Starts all writers together, and waits for them.
 fn concurrently(write: &(dyn Fn(usize) + Sync)) {
     let start = &Barrier::new(WRITERS);

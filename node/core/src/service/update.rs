@@ -98,6 +98,14 @@ impl Request<'_> {
         self.commit(invocation, Box::new(move || plan().boxed()), Box::new(rejected))
     }
 
+    /// The record that [`Request::update_catalog`] returned to an earlier attempt of this call, as
+    /// far as the local catalog knows. A call that prepares its update with other writes asks
+    /// first.
+    pub fn earlier_update(&self) -> Option<ResourceRecord> {
+        let invocation = self.invocation_for("update");
+        self.backend.catalog.read(|c| c.remembered_record(&invocation).cloned())
+    }
+
     /// Like [`Request::update_catalog`], but does not recognise retries, so a call may use it many
     /// times. The plan must have no command once its change is applied, or its resource is
     /// deleted.

@@ -26,8 +26,12 @@ const REWRITES_MAX: usize = 16;
 /// Like [`commit`]. If the edit deletes a record, it must report the entity that loses its ARN.
 pub(crate) async fn retire(request: &Request<'_>, edit: Edit<'_>) -> Result<Entity<'static>> {
     catch_up(request).await?;
-    // If the edit fails, `commit` returns its error, or the result of an earlier attempt.
-    let planned = plan(request, edit).unwrap_or_default();
+    let planned = plan(request, edit);
+    // After an earlier attempt, the plan fails or finds a new entity with the same name.
+    if let Some(record) = request.earlier_update() {
+        return Ok(Entity(Cow::Owned(record)));
+    }
+    let planned = planned?;
     let record = planned.result.filter(|_| !planned.deletes.is_empty());
     let bound = Entity(Cow::Owned(record.unwrap_or_default()));
     if let Some(arn) = Arn::parse(bound.arn()) {
