@@ -55,8 +55,7 @@ impl Cli {
     /// Tells the user if a command whose speed matters runs in an unoptimised build. Of our
     /// profiles, only the unoptimised ones have debug assertions in this crate.
     pub fn note_if_unoptimised(&self) {
-        const NOTE: &str =
-            "this build is unoptimised and slow; for real speed, build with --release";
+        const NOTE: &str = "this build is unoptimised and slow; for real speed, use `cargo build --release -p node`";
         let is_bench = matches!(self.command, Command::Client(node_cli::Command::Bench(_)));
         let needs_speed = is_bench || matches!(self.command, Command::Dev(_) | Command::Server(_));
         if cfg!(debug_assertions) && needs_speed {
