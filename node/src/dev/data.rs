@@ -5,6 +5,7 @@ use std::time::Duration;
 use std::{fs, io};
 
 use anyhow::{Context, ensure};
+use node_cluster::cluster::identity::Identity;
 use raft::env::Env;
 
 /// The directories of the nodes, then those of S3 and Flink.
@@ -32,6 +33,9 @@ impl DataDir {
         };
         let path = data.path.display();
         ensure!(!data.has("node.json"), "{path} belongs to a server: run `millrace server`");
+        if !data.has(RESETTING) {
+            (0..super::NODES).try_for_each(|index| Identity::check(env, &data.node(index)))?;
+        }
         data.prepare().with_context(|| format!("cannot write to {path}"))?;
         Ok(data)
     }

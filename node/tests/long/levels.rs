@@ -9,7 +9,7 @@ use std::time::Duration;
 use harness::traffic::{
     ATTEMPT_LIMIT, CALL_LIMIT, History, Queue, Traffic, VISIBILITY, progress, violations,
 };
-use harness::{Balancer, Cluster, Load, Release, client_within, millrace_command, poll};
+use harness::{Balancer, Cluster, Load, Ports, Release, client_within, millrace_command, poll};
 use raft::feature_level::Level;
 use serde_json::Value;
 
@@ -117,7 +117,7 @@ async fn nodes_are_upgraded_and_rolled_back_under_load() {
     cluster.await_caught_up();
 }
 
-/// This version does not start on what the next one wrote, and leaves it as it is.
+/// This version does not start on what the next one wrote, and takes no backup of it.
 fn this_version_rejects(cluster: &mut Cluster, node: usize) {
     cluster.terminate(node);
     cluster.run_as(node, Release::Current);
@@ -128,6 +128,14 @@ fn this_version_rejects(cluster: &mut Cluster, node: usize) {
     let own =
         format!("has level {}, and this node knows levels up to {}", Level::NEXT, Level::LATEST);
     assert!(log.contains(&own), "{log}");
+
+    let (server, place) = (format!("--server={}", cluster.peer(0)), cluster.directory().join("b"));
+    let ended = millrace_command().args(["backup", &server]).arg(place).output().unwrap();
+    let error = String::from_utf8(ended.stderr).unwrap();
+    assert!(
+        !ended.status.success() && error.contains("this command knows levels up to"),
+        "{error}"
+    );
 }
 
 /// No send failed beyond the SDK's retries, and no guarantee was broken.
@@ -141,6 +149,19 @@ fn is_served_well(history: &History, queue: &Queue) {
     );
     assert_eq!(violations(history), Vec::<String>::new(), "{}", queue.name);
     assert_eq!(failed, 0, "{}: a send failed beyond the SDK's retries", queue.name);
+}
+
+#[test]
+fn dev_leaves_the_directory_of_an_earlier_build_untouched() {
+    let (directory, ports) = (tempfile::tempdir().unwrap(), Ports::reserve().unwrap());
+    let data = directory.path();
+    std::fs::create_dir(data.join("node-3")).unwrap();
+    std::fs::write(data.join("node-3/node.json"), r#"{"format": 2}"#).unwrap();
+    let (before, port) = (contents(data), format!("--port={}", ports.address(0).port()));
+    let ended = millrace_command().args(["dev", &port, "--data-dir"]).arg(data).output().unwrap();
+    let error = String::from_utf8(ended.stderr).unwrap();
+    assert!(!ended.status.success() && error.contains("has format 2"), "{error}");
+    assert_untouched(data, &before);
 }
 
 /// Earlier builds wrote formats 1 to 3, and some of them had a level 1 too.

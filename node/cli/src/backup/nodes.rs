@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use anyhow::{Context, anyhow};
+use anyhow::{Context, anyhow, ensure};
 use bytes::Bytes;
 use futures::future::join_all;
 use node_cluster::admin::backup::MESSAGE_BYTES_MAX;
@@ -61,6 +61,12 @@ impl Nodes {
         let describe = async |node: &str| nodes.describe(node, GroupId::CATALOG.0).await;
         let about = nodes.first(&servers, describe).await;
         nodes.about = about.context("no node answers; --server selects another")?;
+        let (level, known) = (nodes.about.level, nodes.env.level);
+        ensure!(
+            level <= known.0,
+            "the cluster has level {level}, and this command knows levels up to {known}: use the \
+             version of Millrace that the nodes run"
+        );
         Ok(nodes)
     }
 

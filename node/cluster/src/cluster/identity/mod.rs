@@ -184,6 +184,18 @@ impl Identity {
         Identity::open(env, directory, load(env, directory)?.started_as())
     }
 
+    /// Checks that this version can read a directory, and writes nothing. An empty one passes.
+    ///
+    /// # Errors
+    /// If its identity is unreadable, or has another format or a higher level.
+    pub fn check(env: &Env, directory: &Path) -> Result<(), IdentityError> {
+        let bytes = read(env, &directory.join(FILE));
+        match bytes.map_err(|e| IdentityError::Io(directory.to_owned(), e))? {
+            Some(bytes) => check_level(env, directory, &parse(directory, &bytes)?),
+            None => Ok(()),
+        }
+    }
+
     fn create(
         env: &Env,
         directory: &Path,
