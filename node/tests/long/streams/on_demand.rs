@@ -75,7 +75,11 @@ fn shards_follow_the_load() {
 fn put_records(node: SocketAddr, numbers: Range<usize>) {
     let record = |number: usize| {
         let key = number % KEYS;
-        json!({ "PartitionKey": key.to_string(), "ExplicitHashKey": hash_key(key).to_string(), "Data": base64(&number.to_string()) })
+        json!({
+            "PartitionKey": key.to_string(),
+            "ExplicitHashKey": hash_key(key).to_string(),
+            "Data": base64(&number.to_string()),
+        })
     };
     let records: Vec<Value> = numbers.map(record).collect();
     let input = json!({ "StreamName": STREAM, "Records": records });
@@ -83,8 +87,8 @@ fn put_records(node: SocketAddr, numbers: Range<usize>) {
     assert_eq!(put["FailedRecordCount"], 0, "{put}");
 }
 
-/// Most keys crowd at the low end, and each split there separates another one. So one shard has most
-/// of the load, and even a slow machine keeps it busy.
+/// Most keys crowd at the low end, and each split there separates another one. So one shard has
+/// most of the load, and even a slow machine keeps it busy.
 fn hash_key(key: usize) -> u128 {
     match key {
         0 => u128::MAX,
