@@ -51,7 +51,6 @@ class Cluster:
             self.start(node)
         for node in self.nodes:
             self.await_ready(node)
-        # Until then they behave as an older version would, which has no topics.
         self.listen = f"127.0.0.1:{self.ports.take()}"
         apis = [node.api for node in self.nodes]
         stage.process("balancer", [sys.executable, BALANCER, self.listen, *apis])
