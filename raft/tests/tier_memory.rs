@@ -10,7 +10,7 @@ use raft::command::shard::{Configure, PutRecords, RecordEntry, ShardCommand, Sha
 use raft::env::Env;
 use raft::machine::tier::Policy;
 use raft::machine::{Delta, FromFiles, Machine, MachineKind, Skip};
-use raft::store::{BlobOptions, BlobStore, FileStore, FileStoreOptions, Store};
+use raft::store::{BlobOptions, BlobStore, FileStore, FileStoreOptions};
 use raft::types::{GroupId, Millis};
 
 const CHILD_DIRECTORY: &str = "MILLRACE_TEST_STORE_TIER";
