@@ -34,6 +34,9 @@ MIB = 1 << 20
 # Ballast leaves the stream less room than it needs.
 DISK, TOTAL = 256 * MIB, 48 * MIB
 RECORD, BATCH = 12 << 10, 64
+# Nodes sample their free space every 150 ms. Real disks keep gigabytes for what arrives meanwhile,
+# and these only a few MiB, so the load is scaled down with them.
+BYTES_PER_SECOND = 4 * MIB
 MARKER = b"confidential"
 FILLER = base64.b64encode(MARKER + os.urandom(RECORD - 24)).decode()
 DIRECTORY, URLS, ADMINS = pathlib.Path(sys.argv[1]), sys.argv[2::2], sys.argv[3::2]
@@ -150,6 +153,7 @@ def put(batches):
     for batch in batches:
         records = ",".join(f'{{"PartitionKey":"k","Data":"{data(batch * BATCH + n)}"}}' for n in range(BATCH))
         call("PutRecords", f'{{"StreamName":"long","Records":[{records}]}}')
+        time.sleep(RECORD * BATCH / BYTES_PER_SECOND)
 
 
 def reading(kind="TRIM_HORIZON"):
