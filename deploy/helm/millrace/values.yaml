@@ -71,7 +71,7 @@ http:
   publicUrl: ""
   trustForwarded: true
   privateEndpoints: false
-  corsOrigins: ["*"]
+  corsOrigins: [auto]
 
 # Backups to a bucket, by a CronJob. See deploy/docs/backup.md.
 backup:

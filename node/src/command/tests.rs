@@ -79,7 +79,7 @@ fn flags_override_the_file_which_overrides_the_defaults() {
     assert_eq!(config.seeds, ["b:1", "c:1"]);
     let quotas = config.limits.quotas;
     assert_eq!((quotas.queues, quotas.topics, quotas.tables), (7, 9, 2_500));
-    assert_eq!((config.listen.as_str(), config.http.origins), ("0.0.0.0:4566", Origins::All));
+    assert_eq!((config.listen.as_str(), config.http.origins), ("0.0.0.0:4566", Origins::Auto));
 }
 
 #[test]

@@ -13,7 +13,7 @@ use node_cli::resources::Declarations;
 use node_core::access::Mode;
 use node_core::config::errors::ConfigErrors;
 use node_core::config::{HttpOptions, Limits};
-use node_core::edge::http::{Port, Stop, relay};
+use node_core::edge::http::{Gate, Port, Stop, relay};
 use raft::env::{Acceptor, Env};
 use tokio_util::sync::CancellationToken;
 
@@ -76,6 +76,7 @@ async fn live(
     let routes = Arc::new(Routes {
         env: env.clone(),
         access: access.clone(),
+        gate: Gate::new(&http, access.mode, "127.0.0.1"),
         endpoints: (0..NODES).map(|index| endpoint(&dev, &http, index)).collect(),
         orders: sender,
         state: Default::default(),

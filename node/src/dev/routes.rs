@@ -15,9 +15,8 @@ use http::{HeaderValue, Method, Response, StatusCode};
 use http_body_util::{BodyExt, Limited};
 use node_cluster::Handle;
 use node_core::access::{AccessConfig, Credentials, Mode, Principal};
-use node_core::config::Origins;
-use node_core::edge::http::Frontend;
 use node_core::edge::http::relay::{FailedOperation, Request};
+use node_core::edge::http::{Frontend, Gate};
 use node_core::edge::not_ready;
 use node_core::service::{Backend, Service as _};
 use parking_lot::Mutex;
@@ -44,6 +43,7 @@ const SERVICES: &str = "autoscaling cloudwatch dynamodb firehose glue iam kinesi
 pub(super) struct Routes {
     pub(super) env: Env,
     pub(super) access: AccessConfig,
+    pub(super) gate: Gate,
     /// The URL of each node.
     pub(super) endpoints: Vec<String>,
     pub(super) orders: mpsc::Sender<Order>,
@@ -77,6 +77,9 @@ impl Routes {
     /// Answers a request at the port of the node with this index.
     pub(super) async fn answer(self: Arc<Self>, index: u16, request: Request) -> Response<Body> {
         let (head, body) = request.into_parts();
+        if let Err(error) = self.gate.check(&head) {
+            return respond(StatusCode::FORBIDDEN, &json!({ "message": error.message() }));
+        }
         if let Some(response) = self.health(&head) {
             return response;
         }
@@ -127,12 +130,7 @@ impl Routes {
 
     async fn relay(&self, index: u16, request: Request) -> Response<Body> {
         let Some((frontend, end)) = self.frontend(index).await else {
-            return not_ready::answer(
-                &self.env,
-                &ServicesConfig::default(),
-                &Origins::All,
-                request,
-            );
+            return not_ready::answer(&self.env, &ServicesConfig::default(), &self.gate, request);
         };
         let response = frontend.relay(request, end).await;
         if let Some(FailedOperation(operation)) = response.extensions().get()
@@ -206,8 +204,6 @@ impl Routes {
         let backend = frontend.as_ref().and_then(|(frontend, _)| frontend.serving());
         let starting = || failure(StatusCode::SERVICE_UNAVAILABLE, "Millrace is starting.");
         let backend = backend.ok_or_else(starting)?;
-        node_admin::check_origin(backend, head)
-            .map_err(|error| failure(StatusCode::FORBIDDEN, error.message()))?;
         if self.access.mode == Mode::Enforce && self.verify_root(backend, head, body).is_err() {
             let message = "Sign this call with the root's key, for the service millrace.";
             return Err(failure(StatusCode::FORBIDDEN, message));

@@ -37,11 +37,6 @@ pub(super) struct Security {
     /// -Prefix. Use only behind a proxy that sets or removes these headers.
     #[arg(long, env = "MILLRACE_TRUST_FORWARDED", help_heading = "Network")]
     trust_forwarded: bool,
-    /// Comma-separated origins that may read responses in a browser, such as
-    /// `https://app.example.com`.
-    #[arg(long, env = "MILLRACE_CORS_ORIGINS", value_name = "ORIGIN")]
-    #[arg(value_delimiter = ',', default_value = "*", help_heading = "Network")]
-    cors_origins: Vec<String>,
 }
 
 impl Security {
@@ -65,7 +60,6 @@ impl Security {
         });
         http.tls.required = self.api_tls_required;
         http.trusts_forwarded = self.trust_forwarded;
-        http.origins = self.cors_origins.clone().into();
         http
     }
 }

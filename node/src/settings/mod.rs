@@ -34,6 +34,14 @@ pub(crate) struct Shared {
     /// Without it, queue URLs have the address that the client used.
     #[arg(long, env = "MILLRACE_PUBLIC_URL", value_name = "URL", help_heading = "Network")]
     public_url: Option<String>,
+    /// Comma-separated origins of web pages that may use the API, such as
+    /// `https://app.example.com`, or `*` for all.
+    ///
+    /// With `--auth enforce`, `auto` allows all. Otherwise pages on localhost are always allowed,
+    /// and `auto` allows no others. An allowed page can then do everything.
+    #[arg(long, env = "MILLRACE_CORS_ORIGINS", value_name = "ORIGIN")]
+    #[arg(value_delimiter = ',', default_value = "auto", help_heading = "Network")]
+    cors_origins: Vec<String>,
     /// Directory with the HTTPS certificate of the AWS API [default: a self-signed certificate].
     ///
     /// It holds tls.crt and tls.key. Changed files are reloaded automatically.
@@ -89,6 +97,7 @@ impl Shared {
         let dir = self.api_tls_dir.clone().filter(|dir| !dir.as_os_str().is_empty());
         HttpOptions {
             public_url,
+            origins: self.cors_origins.clone().into(),
             tls: ApiTls { dir, ..ApiTls::default() },
             ..HttpOptions::default()
         }

@@ -9,7 +9,7 @@ use axum::response::IntoResponse;
 use axum::routing::get;
 use axum::{Extension, Json, Router};
 use futures::future::BoxFuture;
-use node_core::edge::http::Stop;
+use node_core::edge::http::{Gate, Stop};
 use node_core::metrics;
 use node_core::routing::catalog::CatalogView;
 use node_core::routing::local::{Callee, NODE};
@@ -91,6 +91,7 @@ impl Callee for Admin {
 pub async fn serve(
     admin: Admin,
     listener: Box<dyn Listener>,
+    gate: Gate,
     open_metrics: bool,
     end: CancellationToken,
 ) -> anyhow::Result<()> {
@@ -104,7 +105,7 @@ pub async fn serve(
         .route("/status/cluster", get(cluster_status))
         .with_state(admin);
     let acceptor = Acceptor::new(listener, CONNECTIONS_MAX);
-    let port = Arc::new(Port { net, routes, open_metrics });
+    let port = Arc::new(Port { net, routes, gate, open_metrics });
     let stop = Stop { drain: end.clone(), end: end.clone() };
     while let Some(accepted) = end.run_until_cancelled(acceptor.accept()).await {
         tokio::spawn(port.clone().converse(accepted, stop.clone()));

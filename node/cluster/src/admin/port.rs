@@ -12,7 +12,7 @@ use axum::http::{Request, Response, StatusCode};
 use hyper::body::Incoming;
 use hyper::service::Service;
 use hyper_util::service::TowerToHyperService;
-use node_core::edge::http::{self, Stop};
+use node_core::edge::http::{self, Gate, Stop};
 use raft::env::{Accepted, Caller, Net};
 
 /// Time allowed for a client to send its first byte and present its certificate.
@@ -27,6 +27,7 @@ pub(super) const CERTIFICATE_NEEDED: &str =
 pub(super) struct Port {
     pub(super) net: Arc<dyn Net>,
     pub(super) routes: Router,
+    pub(super) gate: Gate,
     /// Whether `/metrics` is served without a certificate.
     pub(super) open_metrics: bool,
 }
@@ -45,14 +46,19 @@ impl Port {
         };
         let caller = accepted.caller().clone();
         let routes = TowerToHyperService::new(self.routes.clone());
-        let service = move |mut request: Request<Incoming>| {
-            let may_see = self.may_see(&caller, request.uri().path());
-            request.extensions_mut().insert(caller.clone());
-            let answer = may_see.then(|| routes.call(request));
+        let service = move |request: Request<Incoming>| {
+            let (mut head, body) = request.into_parts();
+            let checked = match self.gate.check(&head) {
+                Err(error) => Err(format!("{}\n", error.message())),
+                Ok(()) if self.may_see(&caller, head.uri.path()) => Ok(()),
+                Ok(()) => Err(CERTIFICATE_NEEDED.to_owned()),
+            };
+            head.extensions.insert(caller.clone());
+            let answer = checked.map(|()| routes.call(Request::from_parts(head, body)));
             async move {
                 match answer {
-                    Some(answer) => answer.await.unwrap_or_else(|never| match never {}),
-                    None => rejection(),
+                    Ok(answer) => answer.await.unwrap_or_else(|never| match never {}),
+                    Err(reason) => rejection(reason),
                 }
             }
         };
@@ -66,8 +72,8 @@ impl Port {
     }
 }
 
-fn rejection() -> Response<Body> {
-    let mut rejection = Response::new(Body::from(CERTIFICATE_NEEDED));
+fn rejection(reason: String) -> Response<Body> {
+    let mut rejection = Response::new(Body::from(reason));
     *rejection.status_mut() = StatusCode::FORBIDDEN;
     rejection
 }

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 use node_core::admission;
+use node_core::edge::http::Gate;
 use node_core::workers::Workers;
 use node_core::workers::expiry::Expiry;
 use node_core::workers::frame::Frame;
@@ -58,7 +59,14 @@ impl Core {
         let usage = self.live.disk.clone();
         tasks.spawn(scrape::watch(usage, self.env.clone(), data_dir.clone(), end.clone()));
         let open_metrics = self.config.peer_security.open_metrics;
-        tasks.spawn(admin::serve(Admin::clone(&admin), admin_port, open_metrics, end.clone()));
+        let gate = Gate::of_admin(&self.config);
+        tasks.spawn(admin::serve(
+            Admin::clone(&admin),
+            admin_port,
+            gate,
+            open_metrics,
+            end.clone(),
+        ));
         tasks.spawn(admission::watch(
             self.admission.clone(),
             self.watched.clone(),

@@ -131,12 +131,13 @@ async fn live(
     let _end_with_this_function = end.clone().drop_guard();
     let mut tasks = Tasks::new(end.clone());
     let admin = core.start(&mut tasks, peers, admin).await;
+    let gate = http::Gate::of_api(&core.config);
     let member = tokio::select! {
         // A stop that was already requested takes priority.
         biased;
         () = handle.stop.cancelled() => return Ok(()),
         member = core.join() => member?,
-        () = not_ready::reject(&core.env, &core.registry, &api, &core.config.http.origins) => {
+        () = not_ready::reject(&core.env, &core.registry, &api, &gate) => {
             anyhow::bail!("the API listener stopped unexpectedly")
         }
     };

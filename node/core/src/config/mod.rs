@@ -108,7 +108,7 @@ pub struct HttpOptions {
     pub public_url: Option<Endpoint>,
     /// Whether to trust a proxy's headers about the endpoint that the client used.
     pub trusts_forwarded: bool,
-    /// The origins whose pages may read responses (CORS).
+    /// The origins whose pages may read responses. Without `enforce`, other pages cannot call.
     pub origins: Origins,
     /// How clients connect over TLS.
     pub tls: ApiTls,
@@ -136,16 +136,21 @@ impl ApiTls {
 /// Origins of pages in browsers, such as `https://app.example.com`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Origins {
-    /// Every origin, as on AWS.
+    /// Every origin with `enforce`, as on AWS. Otherwise only localhost.
     #[default]
+    Auto,
+    /// Every origin.
     All,
-    /// Only the listed origins.
+    /// The listed origins. Without `enforce`, also localhost.
     These(Vec<String>),
 }
 
 impl From<Vec<String>> for Origins {
     /// `*` stands for all.
     fn from(origins: Vec<String>) -> Origins {
+        if origins == ["auto"] {
+            return Origins::Auto;
+        }
         if origins.iter().any(|origin| origin == "*") {
             return Origins::All;
         }

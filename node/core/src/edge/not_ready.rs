@@ -5,25 +5,24 @@
 
 use std::sync::Arc;
 
-use api_wire::error;
+use api_wire::error::{self, ApiError};
 use api_wire::protocol::Body;
 use http::{Request, Response};
 use hyper::body::Incoming;
 use raft::env::Env;
 use tokio_util::sync::CancellationToken;
 
-use super::http::{Port, Stop, cors, early, serve};
-use crate::config::Origins;
+use super::http::{Gate, Port, Stop, cors, early, serve};
 use crate::service::{Registry, random_id};
 
 /// Rejects every request on `port` for as long as the future is polled.
-pub async fn reject(env: &Env, registry: &Arc<dyn Registry>, port: &Port, origins: &Origins) {
+pub async fn reject(env: &Env, registry: &Arc<dyn Registry>, port: &Port, gate: &Gate) {
     let end = CancellationToken::new();
     let _end_with_this_future = end.clone().drop_guard();
     let stop = Stop { drain: end.clone(), end };
     let service = || {
-        let (env, registry, origins) = (env.clone(), registry.clone(), origins.clone());
-        move |request| std::future::ready(answer(&env, &*registry, &origins, request))
+        let (env, registry, gate) = (env.clone(), registry.clone(), gate.clone());
+        move |request| std::future::ready(answer(&env, &*registry, &gate, request))
     };
     serve(port, stop, service).await;
 }
@@ -32,16 +31,19 @@ pub async fn reject(env: &Env, registry: &Arc<dyn Registry>, port: &Port, origin
 pub fn answer(
     env: &Env,
     registry: &dyn Registry,
-    origins: &Origins,
+    gate: &Gate,
     request: Request<Incoming>,
 ) -> Response<Body> {
     let request_id = random_id(env).to_string();
     let (head, body) = request.into_parts();
-    let unavailable =
-        || registry.framing_of(&head).fail(&error::service_unavailable(), &request_id);
-    let mut response = cors::preflight(&head, &request_id).unwrap_or_else(unavailable);
+    let fail = |error: ApiError| registry.framing_of(&head).fail(&error, &request_id);
+    let mut response = match gate.check(&head) {
+        Ok(()) => cors::preflight(&head, &request_id)
+            .unwrap_or_else(|| fail(error::service_unavailable())),
+        Err(error) => fail(error),
+    };
     early::close(&mut response, head.version);
     early::drain(body);
-    cors::share(&mut response, &head, origins);
+    cors::share(&mut response, &head, gate);
     response
 }

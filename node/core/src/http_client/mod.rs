@@ -3,6 +3,8 @@
 //!
 //! Anyone who may subscribe chooses where nodes connect to. So a node connects to public addresses
 //! only, unless its operator allows others, and it follows no redirect: AWS follows none either.
+//! No list of addresses could name all ways to the cluster's own ports, such as load balancers. So
+//! [`Client`] marks each request with [`OUTBOUND_HEADER`], and those ports reject it.
 
 use std::error::Error;
 use std::sync::Arc;
@@ -34,6 +36,9 @@ pub use functions::{CallLimit, Functions, Invocation};
 pub use kubernetes::ApiServer;
 pub use streaming::StreamingClient;
 
+/// Every request of a [`Client`] has this header. The peer port need not look for it, because it
+/// does not speak HTTP/1.1, and callers choose no URL of an HTTP/2 client.
+pub const OUTBOUND_HEADER: &str = "x-millrace-outbound";
 /// How long an endpoint may take to answer, as on AWS.
 pub const TIMEOUT: Duration = Duration::from_secs(15);
 /// The pool's idle timeout, and its limit of idle connections per host.
@@ -169,7 +174,7 @@ impl Client {
         self.exchange(request, limits).await
     }
 
-    /// Sends any request as it is.
+    /// Sends any request, and adds only [`OUTBOUND_HEADER`].
     ///
     /// # Errors
     /// If there is no response, with a human-readable reason.
@@ -196,7 +201,8 @@ impl Client {
     /// Not part of `exchange`: an async function is compiled in each crate that awaits it, and
     /// would take all of hyper's client along.
     #[inline(never)]
-    fn start(&self, request: Request<Full<Bytes>>) -> ResponseFuture {
+    fn start(&self, mut request: Request<Full<Bytes>>) -> ResponseFuture {
+        request.headers_mut().insert(OUTBOUND_HEADER, HeaderValue::from_static("1"));
         self.0.request(request)
     }
 }

@@ -13,6 +13,7 @@ use hyper::body::Incoming;
 use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper_util::rt::TokioIo;
+use node_core::http_client::OUTBOUND_HEADER;
 use tokio::net::TcpListener;
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::JoinSet;
@@ -93,6 +94,10 @@ async fn parse(request: Request<Incoming>) -> Option<Call> {
     // Web pages can reach loopback ports, directly or under a host name of their own.
     let host = head.headers.get("host").and_then(|host| host.to_str().ok()?.split(':').next());
     if head.headers.contains_key("sec-fetch-site") || host.is_some_and(|host| host != "127.0.0.1") {
+        return None;
+    }
+    // A subscriber can make a node on this machine post to any port.
+    if head.headers.contains_key(OUTBOUND_HEADER) {
         return None;
     }
     let path = Vec::from_iter(head.uri.path().strip_prefix("/2018-06-01/runtime/")?.split('/'));

@@ -63,7 +63,8 @@ pub(crate) fn serve(head: &Parts) -> Option<Response<Body>> {
         .header(header::CACHE_CONTROL, "no-cache")
         .header(header::CONTENT_SECURITY_POLICY, POLICY.as_str())
         .header(header::X_CONTENT_TYPE_OPTIONS, "nosniff")
-        .header(header::REFERRER_POLICY, "no-referrer")
+        // The edge recognises the console's own GET requests by their referrer.
+        .header(header::REFERRER_POLICY, "same-origin")
         .header("cross-origin-opener-policy", "same-origin");
     match contains(head, header::IF_NONE_MATCH, etag) {
         true => response.status(StatusCode::NOT_MODIFIED).body(Body::default()).ok(),

@@ -8,7 +8,6 @@ use raft::types::GroupId;
 
 mod cluster;
 mod console;
-mod cross_site;
 mod events;
 mod handle;
 mod matcher;
@@ -27,7 +26,6 @@ mod streams;
 mod topics;
 
 pub use console::CONSOLE_PATH;
-pub use cross_site::check_origin;
 
 type Context<'a> = node_core::service::Context<'a, Admin>;
 
@@ -108,8 +106,8 @@ impl Service for Admin {
         Box::pin(questions::answer(self, asked))
     }
 
-    fn route<'a>(&'a self, backend: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {
-        let response = cross_site::reject_call(backend, head).or_else(|| console::serve(head))?;
+    fn route<'a>(&'a self, _: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {
+        let response = console::serve(head)?;
         Some(Box::pin(std::future::ready(response)))
     }
 }

@@ -44,7 +44,6 @@ mod polling;
 mod runners;
 mod task;
 mod triggers;
-mod web_pages;
 mod zip_file;
 
 pub use mappings::status::mapping_error;
@@ -145,8 +144,7 @@ impl Service for Lambda {
     }
 
     fn route<'a>(&'a self, backend: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {
-        web_pages::reject(backend, head)
-            .or_else(|| zip_file::download::route(backend, &self.downloads, head))
+        zip_file::download::route(backend, &self.downloads, head)
     }
 
     fn newer_settings(

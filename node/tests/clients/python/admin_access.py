@@ -150,10 +150,7 @@ def bad_requests_are_rejected(scene):
     for action in scene.inputs:
         scene.expect("MissingAuthenticationTokenException", unsigned, action)
         scene.expect("InvalidSignatureException", forger, action)
-        scene.expect(DENIED, admin, action, {"Origin": "https://evil.example"})
         scene.expect("SerializationException", admin, action, Misspelled=1)
-    _, headers, _ = admin.raw("GetSession", {}, {"Origin": "https://evil.example"})
-    equal(headers.get("connection"), "close", "a rejection before the body is read")
     for limit in 0, 1001:
         scene.expect("ValidationException", admin, "sqs:ListEvents", Limit=limit)
     named = {"Host": "queues.example", "Origin": "https://queues.example"}

@@ -41,7 +41,7 @@ def files(cluster):
         assert {"default-src 'none'", f"script-src '{digest}' '{player}'", "frame-ancestors 'none'"} < policy
         equal(reply.headers["X-Content-Type-Options"], "nosniff")
         equal(reply.headers["Cross-Origin-Opener-Policy"], "same-origin")
-        equal(reply.headers["Referrer-Policy"], "no-referrer")
+        equal(reply.headers["Referrer-Policy"], "same-origin")
         etag = reply.headers["ETag"]
         again = get(cluster, CONSOLE + name, {"If-None-Match": etag})
         equal((again.status, again.data), (304, b""))
@@ -60,14 +60,15 @@ def redirects(cluster):
 
 @check
 def origins(cluster):
-    """Pages of other origins, and pages under a rebound name, make no admin call."""
+    """Pages of foreign origins, and pages under a rebound name, make no admin call."""
     for host, origin, status in [
         ("localhost:4566", "http://localhost:4566", 200),
         ("10.0.0.7:4566", "https://10.0.0.7:4566", 200),
         ("[::1]:4566", "http://[::1]:4566", 200),
         ("millrace", "http://millrace", 200),
         ("queues.example", None, 200),
-        ("localhost:4566", "http://localhost:3000", 403),
+        ("localhost:4566", "http://localhost:3000", 200),
+        ("10.0.0.7:4566", "http://10.0.0.7:3000", 403),
         ("localhost:4566", "null", 403),
         ("evil.example:4566", "http://evil.example:4566", 403),
         ("127.0.0.1.evil.example", "http://127.0.0.1.evil.example", 403),

@@ -60,12 +60,12 @@ def web_pages_cannot_deploy_applications(role):
         return status("POST", "/", body, **headers)
 
     new = {"ApplicationName": "page", "RuntimeEnvironment": "FLINK-2_3", "ServiceExecutionRole": role}
-    console = {"Origin": f"http://127.0.0.1:{PORT}"}
     rebound = {"Origin": f"http://evil.example:{PORT}", "Host": f"evil.example:{PORT}"}
-    for headers in (console, rebound, {"Origin": "https://evil.example"}):
-        equal(call("CreateApplication", new, **headers) // 100, 4)
-        equal(call("ListApplications", {}, **headers) == 200, headers is console)
+    for headers in (rebound, {"Origin": "https://evil.example"}):
+        equal(call("CreateApplication", new, **headers), 403)
+        equal(call("ListApplications", {}, **headers), 403)
     equal(call("CreateApplication", new), 200)
+    equal(call("ListApplications", {}, Origin=f"http://127.0.0.1:{PORT}"), 200)
 
 
 with dev() as runners:

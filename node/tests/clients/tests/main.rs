@@ -53,4 +53,5 @@ mod video_control;
 mod video_play;
 mod video_reading;
 mod video_store;
+mod web_pages;
 mod words;

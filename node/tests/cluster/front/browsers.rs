@@ -1,8 +1,9 @@
-//! Pages of other origins may use the API and read its answers, as on AWS.
+//! With `enforce`, pages of other origins may use the API and read its answers, as on AWS.
 
 use std::net::SocketAddr;
+use std::time::Duration;
 
-use harness::{Answer, Cluster, raw};
+use harness::{Answer, Cluster, poll, raw};
 
 const PAGE: (&str, &str) = ("origin", "https://app.example.com");
 const EXPOSED: &str =
@@ -19,7 +20,7 @@ fn preflight(node: SocketAddr, path: &str) -> Answer {
 
 #[test]
 fn other_origins_are_served() {
-    let cluster = Cluster::start(1);
+    let cluster = Cluster::start_enforcing(1, &[]);
     let node = cluster.addresses()[0];
     for path in ["/", "/000000000000/orders", "/any/path?with=query"] {
         let answer = preflight(node, path);
@@ -39,19 +40,11 @@ fn other_origins_are_served() {
     for header in ["access-control-allow-origin: *", EXPOSED] {
         assert!(failure.head.contains(header), "no {header} in {failure:?}");
     }
-    // Without `enforce`, a page must not reach ffmpeg.
-    let signature = "AWS4-HMAC-SHA256 Credential=a/20260101/us-east-1/kinesisvideo/aws4_request, \
-        SignedHeaders=host, Signature=0";
-    let input = br#"{"StreamName": "a", "ImageSelectorType": "SERVER_TIMESTAMP",
-        "StartTimestamp": 1, "EndTimestamp": 2, "Format": "PNG"}"#;
-    let headers = [PAGE, ("authorization", signature)];
-    let images = raw(node, "POST", "/getImages", &headers, input).unwrap();
-    assert!(images.body.contains("only with --auth enforce"), "{images:?}");
 }
 
 #[test]
 fn origins_can_be_named() {
-    let cluster = Cluster::start_with(
+    let cluster = Cluster::start_enforcing(
         1,
         &["--cors-origins", "https://app.example.com,https://other.example.com"],
     );
@@ -62,4 +55,19 @@ fn origins_can_be_named() {
     let stranger = [("origin", "https://evil.example.com")];
     let rejected = raw(node, "OPTIONS", "/", &stranger, b"").unwrap();
     assert!(!rejected.head.contains("access-control-allow-origin"), "{rejected:?}");
+}
+
+#[test]
+fn a_node_that_is_not_ready_rejects_foreign_pages() {
+    let mut cluster = Cluster::describe_only(3);
+    cluster.launch(0);
+    let node = cluster.addresses()[0];
+    let ask = |headers: &[(&str, &str)]| raw(node, "POST", "/", headers, b"").ok();
+    let unready = poll::until(Duration::from_secs(60), "an answer", || ask(&[])).unwrap();
+    assert_eq!(unready.status, 503, "{unready:?}");
+    for header in [PAGE, ("x-millrace-outbound", "1")] {
+        let rejected = ask(&[header]).unwrap();
+        assert_eq!(rejected.status, 403, "{rejected:?}");
+        assert!(!rejected.head.contains("access-control-allow-origin"), "{rejected:?}");
+    }
 }

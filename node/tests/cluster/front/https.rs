@@ -141,6 +141,10 @@ async fn plain_http_can_be_rejected() {
     let answer = raw(node, "GET", ASK, &[], b"").unwrap();
     assert_eq!(answer.status, 403, "{answer:?}");
     assert!(answer.body.contains("<Code>InvalidSecurity</Code>"), "{answer:?}");
+    for path in ["/_millrace/console/", "/_function-code/a/b/c/d/e"] {
+        let answer = raw(node, "GET", path, &[], b"").unwrap();
+        assert!(answer.status == 403 && answer.body.contains("HTTPS"), "{path}: {answer:?}");
+    }
     let mut secure = Http2::connect(node, &authority.directory().join("ca.crt")).await.unwrap();
     let answer = secure.get("/?Action=CreateQueue&QueueName=secure").await.unwrap();
     assert!(answer.contains("<QueueUrl>https://"), "{answer}");

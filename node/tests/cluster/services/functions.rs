@@ -42,6 +42,10 @@ fn a_function_answers_a_call_and_consumes_a_queue() {
     let address =
         || fs::read_to_string(cluster.directory().join("address")).ok()?.trim().parse().ok();
     let runtime = poll::until(LIMIT, "the function to start", address).unwrap();
+    for header in [("sec-fetch-site", "cross-site"), ("x-millrace-outbound", "1")] {
+        let answer = raw(runtime, "POST", "/2018-06-01/runtime/init/error", &[header], b"");
+        assert_eq!(answer.unwrap().status, 404, "{header:?}");
+    }
     assert_eq!(handle_next(runtime, "42"), 21);
     let next = thread::spawn(move || handle_next(runtime, "null"));
     assert_eq!(call.join().unwrap().trim(), "42");

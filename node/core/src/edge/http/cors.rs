@@ -10,7 +10,7 @@ use http::header::{
 use http::request::Parts;
 use http::{HeaderValue, Method, Response};
 
-use crate::config::Origins;
+use super::Gate;
 
 const REQUEST_ID: HeaderName = HeaderName::from_static("x-amzn-requestid");
 const EXPOSED: HeaderValue =
@@ -41,22 +41,21 @@ pub(crate) fn preflight(head: &Parts, request_id: &str) -> Option<Response<Body>
     Some(response)
 }
 
-/// Lets the requesting page read the response, if its origin is in `origins`.
-pub(crate) fn share(response: &mut Response<Body>, head: &Parts, origins: &Origins) {
+/// Lets the requesting page read the response, if the gate allows its origin.
+pub(crate) fn share(response: &mut Response<Body>, head: &Parts, gate: &Gate) {
     let Some(origin) = head.headers.get(ORIGIN) else {
         return;
     };
     let headers = response.headers_mut();
-    let allowed = match origins {
-        Origins::All => HeaderValue::from_static("*"),
-        Origins::These(these) => {
-            // Caches must not give one origin's answer to another.
-            headers.insert(VARY, HeaderValue::from_static("Origin"));
-            if !these.iter().any(|allowed| allowed.as_bytes() == origin.as_bytes()) {
-                return;
-            }
-            origin.clone()
+    let allowed = if gate.allows_all() {
+        HeaderValue::from_static("*")
+    } else {
+        // Caches must not give one origin's answer to another.
+        headers.insert(VARY, HeaderValue::from_static("Origin"));
+        if !origin.to_str().is_ok_and(|origin| gate.allows(origin)) {
+            return;
         }
+        origin.clone()
     };
     headers.insert(ACCESS_CONTROL_ALLOW_ORIGIN, allowed);
     headers.entry(ACCESS_CONTROL_EXPOSE_HEADERS).or_insert(EXPOSED);
@@ -67,6 +66,12 @@ mod tests {
     use http::Request;
 
     use super::*;
+    use crate::access::Mode;
+    use crate::config::{HttpOptions, Origins};
+
+    fn gate(origins: Origins) -> Gate {
+        Gate::new(&HttpOptions { origins, ..HttpOptions::default() }, Mode::Enforce, "node")
+    }
 
     fn head(method: &str, headers: &[(&str, &str)]) -> Parts {
         let request = Request::builder().method(method).uri("/000000000000/orders");
@@ -92,7 +97,7 @@ mod tests {
             ],
         );
         let mut response = preflight(&head, "an-id").unwrap();
-        share(&mut response, &head, &Origins::All);
+        share(&mut response, &head, &gate(Origins::Auto));
         assert_eq!(response.status(), 200);
         assert!(response.body().whole().is_some_and(|body| body.is_empty()));
         for (name, value) in [
@@ -112,7 +117,7 @@ mod tests {
 
     #[test]
     fn only_listed_origins_may_read() {
-        let these = Origins::These(vec!["https://app.example".to_owned()]);
+        let these = gate(Origins::These(vec!["https://app.example".to_owned()]));
         let allowed = |origin: &[(&str, &str)]| {
             let mut response = Response::new(Body::default());
             share(&mut response, &head("POST", origin), &these);
@@ -121,6 +126,7 @@ mod tests {
         let listed = allowed(&[("origin", "https://app.example")]);
         assert_eq!(listed.as_deref(), Some("https://app.example"));
         assert_eq!(allowed(&[("origin", "https://app.example.evil")]), None);
+        assert_eq!(allowed(&[("origin", "http://localhost")]), None);
         assert_eq!(allowed(&[]), None);
         assert!(preflight(&head("POST", &[]), "").is_none());
     }

@@ -4,7 +4,6 @@
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
-use api_wire::endpoint::Scheme;
 use api_wire::error::{self, ApiError, ErrorSpec};
 use api_wire::protocol::{Body, Rejected};
 use bytes::Bytes;
@@ -17,7 +16,7 @@ use tokio::sync::Semaphore;
 use tokio::time::Instant;
 
 use crate::admission::bodies::{BodyBudget, Share};
-use crate::config::{Config, Origins};
+use crate::config::Config;
 use crate::metrics::Requests;
 use crate::service::{
     self, Arrival, Call, ManagementCall, Proof, Registry, Services, StreamingService, Waited,
@@ -26,6 +25,7 @@ use crate::service::{
 mod body;
 pub(crate) mod cors;
 pub(crate) mod early;
+mod gate;
 mod port;
 pub mod relay;
 mod reply;
@@ -33,6 +33,7 @@ mod serve;
 mod two_way;
 
 use body::BodyError;
+pub use gate::Gate;
 pub use port::Port;
 pub use serve::{Stop, converse, serve};
 
@@ -43,9 +44,7 @@ const UNKNOWN: &str = "Unknown";
 pub struct Frontend {
     registry: Arc<dyn Registry>,
     services: Arc<Services>,
-    origins: Origins,
-    /// Whether requests over plain HTTP are rejected.
-    requires_tls: bool,
+    gate: Gate,
     may_serve: Box<dyn Fn() -> bool + Send + Sync>,
     metrics: Arc<Requests>,
     requests: Semaphore,
@@ -71,8 +70,7 @@ impl Frontend {
         Frontend {
             registry,
             services,
-            origins: config.http.origins.clone(),
-            requires_tls: config.http.tls.required,
+            gate: Gate::of_api(config),
             may_serve,
             metrics,
             requests: Semaphore::new(limits.requests),
@@ -108,7 +106,10 @@ impl Frontend {
         let _started = self.metrics.started();
         let request_id = service::random_id(&self.services.backend().env).to_string();
         let (head, body) = request.into_parts();
-        let mut simple = cors::preflight(&head, &request_id);
+        let mut simple = match self.gate.check(&head) {
+            Ok(()) => cors::preflight(&head, &request_id),
+            Err(error) => Some(self.registry.framing_of(&head).fail(&error, &request_id)),
+        };
         if simple.is_none()
             && let Some(responding) = self.services.route(&head)
         {
@@ -137,14 +138,11 @@ impl Frontend {
         if failure.is_some() {
             response.extensions_mut().insert(relay::FailedOperation(answered.operation));
         }
-        cors::share(&mut response, &head, &self.origins);
+        cors::share(&mut response, &head, &self.gate);
         response
     }
 
     async fn answer_call(&self, head: &Parts, mut body: Incoming, request_id: &str) -> Answered {
-        if self.requires_tls && head.extensions.get::<Scheme>().is_none() {
-            return self.reject(head, body, &error::https_required(), request_id);
-        }
         if let Some(service) = self.services.streaming(head) {
             return Box::pin(self.answer_streamed(service, head, body, request_id)).await;
         }

@@ -4,12 +4,9 @@ use std::time::Duration;
 
 use api_video::errors::{self, ensure};
 use api_video::{GetImagesInput, GetImagesOutput, Image, ImageError, ImageSelectorType};
-use api_wire::error::{ACCESS_DENIED, ApiError};
 use api_wire::timestamp::Timestamp;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use bytes::Bytes;
-use http::header::ORIGIN;
-use node_core::access::Mode;
 use node_media::frames::{Frame, frames};
 use node_media::tracks::Tracks;
 use node_media::write::Track;
@@ -41,11 +38,6 @@ pub(crate) async fn get_images(
     context: &Context<'_>,
     input: GetImagesInput,
 ) -> Result<GetImagesOutput> {
-    // Otherwise any page that a developer visits could feed ffmpeg, which runs as that user.
-    if context.backend.access.mode() != Mode::Enforce && context.head.headers.contains_key(ORIGIN) {
-        let message = "Web pages can call GetImages only with --auth enforce.";
-        return Err(ApiError::new(&ACCESS_DENIED, message));
-    }
     let (start, end) = (input.start_timestamp.as_millis(), input.end_timestamp.as_millis());
     ensure!(start <= end, "EndTimestamp must not be before StartTimestamp.");
     ensure!(end - start <= 300_000, "The time range must be at most 300 seconds.");

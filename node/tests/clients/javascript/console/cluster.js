@@ -89,4 +89,4 @@ async function until(what, step) {
   while (!(await step())) assert.ok(Date.now() < deadline, `timed out waiting for ${what}`);
 }
 
-module.exports = { endpoint, root, sns, kinesis, iam, s3, signed, createQueue, recordVideo, until };
+module.exports = { endpoint, root, sns, kinesis, iam, s3, createQueue, recordVideo, until };

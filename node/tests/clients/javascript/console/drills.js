@@ -7,7 +7,7 @@
  */
 
 const assert = require("node:assert/strict");
-const { endpoint, root, sns, kinesis, iam, s3, signed } = require("./cluster");
+const { endpoint, root, sns, kinesis, iam, s3 } = require("./cluster");
 const { createQueue, recordVideo, until } = require("./cluster");
 const { launch, Tab } = require("./tab");
 
@@ -165,14 +165,10 @@ async function storedPagesRunNothing(tab) {
   tab.faults = tab.faults.filter((fault) => !fault.startsWith("Blocked script execution"));
 }
 
-/** Even a valid signature does not help. The second node's port is another origin. */
-async function otherOriginsGetNothing(tab) {
+/** The second node's port is another origin. */
+async function otherOriginsCannotFrameIt(tab) {
   const page = await tab.page.context().newPage();
-  const call = async (request) => (await fetch(...request)).status;
-  for (const [origin, status] of Object.entries({ [endpoint]: 200, [process.argv[3]]: 403 })) {
-    await page.goto(`${origin}/health`);
-    assert.equal(await page.evaluate(call, [endpoint, signed("GetOverview", {})]), status);
-  }
+  await page.goto(`${process.argv[3]}/health`);
   const refusal = page.waitForEvent("console", (line) => line.text().includes("frame-ancestors"));
   await page.evaluate((url) => (document.body.innerHTML = `<iframe src="${url}">`), CONSOLE);
   await refusal;
@@ -211,7 +207,7 @@ async function run(tab) {
     aRecordingPlays,
     everyPageOpens,
     storedPagesRunNothing,
-    otherOriginsGetNothing,
+    otherOriginsCannotFrameIt,
     aUserWithoutRightsSeesNothing,
   ]) {
     const began = Date.now();
