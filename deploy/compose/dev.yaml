@@ -14,6 +14,8 @@ services:
       MILLRACE_EPHEMERAL: "true"
       MILLRACE_INIT: /etc/millrace/resources.toml
       MILLRACE_NO_COOLDOWNS: "true"
+      # Topics and Firehose may deliver to your other services.
+      MILLRACE_PRIVATE_ENDPOINTS: "true"
     # It accepts any credentials, so keep it on the host's loopback.
     ports: ["127.0.0.1:4566:4566"]
     volumes: ["./resources.toml:/etc/millrace/resources.toml:ro"]

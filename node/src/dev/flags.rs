@@ -64,6 +64,10 @@ pub struct Dev {
     /// can connect can then run code as you.
     #[arg(long, env = "MILLRACE_RUNNER", conflicts_with = "no_runner", help_heading = "Security")]
     pub(super) runner: bool,
+    /// Deliver to private addresses even off loopback and without `--auth enforce`. Anyone who can
+    /// connect can then make nodes send requests into your network.
+    #[arg(long, env = "MILLRACE_PRIVATE_ENDPOINTS", help_heading = "Security")]
+    pub(super) private_endpoints: bool,
     #[command(flatten)]
     pub(super) shared: Shared,
 }

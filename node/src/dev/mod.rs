@@ -136,13 +136,18 @@ fn announce(setup: &Setup, certificate: &Path, endpoints: &[String]) {
              --runner.\n"
         }
     };
+    let private = if setup.allows_private_endpoints() {
+        ""
+    } else {
+        "Topics and Firehose deliver to private addresses only with --private-endpoints.\n"
+    };
     println!(
         "\nMillrace is ready: three nodes, every write on the disks of at least two. Data: {place}
 Any node can serve any request. The other nodes are at {}. Stop with Ctrl-C.
 They also accept https://, with the certificate in {certificate}.
 Without a gateway, emails and SMS messages are stored at {endpoint}{inbox}
 A POST to {endpoint}/_millrace/reset deletes everything.
-{warning}
+{warning}{private}
 Console: {endpoint}{console}
 
 Paste this into another shell:

@@ -63,10 +63,16 @@ impl Setup {
         !self.dev.no_runner && (self.dev.runner || !self.is_open())
     }
 
+    /// Callers choose the URLs of subscribers, Firehose endpoints and identity providers.
+    pub(super) fn allows_private_endpoints(&self) -> bool {
+        self.dev.private_endpoints || !self.is_open()
+    }
+
     /// The nodes share the inbox, and the limits of calls to functions.
     pub(super) fn services(&self) -> anyhow::Result<ServicesConfig> {
+        let allows_private = self.allows_private_endpoints();
         // `Dev::check` has reported the errors.
-        let mut services = self.dev.shared.services(true, &mut ConfigErrors::default());
+        let mut services = self.dev.shared.services(allows_private, &mut ConfigErrors::default());
         services.admin.is_dev = true;
         services.sqs.skips_cooldowns = self.dev.no_cooldowns;
         services.sns.gateways.inbox = Some(Arc::default());

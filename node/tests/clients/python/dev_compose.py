@@ -19,6 +19,7 @@ import tempfile
 
 import boto3
 import yaml
+from admin import Admin
 from botocore.auth import SigV4Auth
 from botocore.awsrequest import AWSRequest
 from botocore.config import Config
@@ -209,6 +210,13 @@ def strangers_run_no_code(dev):
     equal(list(dev.tmp.glob("millrace-runner-*")), [])
 
 
+def error_of_a_private_subscriber():
+    sns = client("sns")
+    topic = sns.create_topic(Name="private")["TopicArn"]
+    sns.subscribe(TopicArn=topic, Protocol="http", Endpoint="http://127.0.0.1:1/")
+    return until("an attempt", lambda: Admin(sns).call("InspectTopic", Arn=topic)["Subscriptions"][0].get("LastError"))
+
+
 def the_first_port_outlives_its_node(dev):
     sqs, nodes = client("sqs"), "/_millrace/dev/nodes"
     equal([node["Running"] for node in ok("POST", f"{nodes}/1/stop")["Nodes"]], [False, True, True])
@@ -243,6 +251,7 @@ def only_the_root_resets_and_only_what_dev_made():
 def the_runner_starts_again_after_a_reset():
     dev = Container({"command": ["dev", "--ephemeral", "--runner"]}, PATH=pathlib.Path(sys.executable).parent)
     assert "run code" in dev.banner()
+    assert "--private-endpoints" in error_of_a_private_subscriber()
     pid = function().call("os.getpid()")
     ok("POST", "/_millrace/reset")
     until("the function's process to end", lambda: not is_running(pid))
@@ -289,6 +298,7 @@ with cleanup:
     enter_network()
     container = a_localstack_user_waits_sets_up_and_cleans_up()
     with strangers_run_no_code(container):
+        assert "refused" in error_of_a_private_subscriber()
         failed_calls_are_listed_and_pages_rejected()
         the_first_port_outlives_its_node(container)
     container.process.terminate()
