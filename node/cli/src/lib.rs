@@ -61,6 +61,7 @@ pub enum Command {
     ///
     /// The backup has everything that was acknowledged before it began. It reuses the messages and
     /// records of earlier backups. It contains secrets, so protect it or pass --key-file.
+    /// The certificate needs the role backup.
     Backup(Box<backup::BackupFlags>),
     /// Fill a new cluster from a backup. Start its nodes with --await-restore.
     ///

@@ -12,7 +12,7 @@ use raft::env::tls::{SecureNet, Side};
 #[derive(Args, Clone, Debug, Default)]
 pub struct OperatorTls {
     /// Directory with an operator certificate (ca.crt, tls.crt and tls.key), as created by
-    /// `millrace certs operator`. Not needed if the nodes do not require TLS.
+    /// `millrace certs operator ROLE`. Not needed if the nodes do not require TLS.
     #[arg(long, env = "MILLRACE_TLS_DIR", global = true)]
     pub tls_dir: Option<PathBuf>,
 }

@@ -3,7 +3,7 @@
 use std::time::{Duration, SystemTime};
 
 use anyhow::{Context, ensure};
-use raft::env::tls::role_name;
+use raft::env::tls::{Role, role_name};
 use rcgen::{
     BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair,
     KeyUsagePurpose,
@@ -29,9 +29,7 @@ pub struct Ca {
 pub struct Leaf<'a> {
     /// Host names and IP addresses.
     pub hosts: &'a [String],
-    /// The certificate's roles.
-    pub node: bool,
-    pub operator: bool,
+    pub roles: &'a [Role],
     pub days: u32,
 }
 
@@ -86,7 +84,7 @@ impl Ca {
     /// # Errors
     /// If the host is neither a name nor an address.
     pub fn issue_server(&self, host: &str, days: u32) -> anyhow::Result<(String, String)> {
-        self.issue(&Leaf { hosts: &[host.to_owned()], node: false, operator: false, days })
+        self.issue(&Leaf { hosts: &[host.to_owned()], roles: &[], days })
     }
 
     /// Issues a certificate and its key.
@@ -96,18 +94,13 @@ impl Ca {
     pub fn issue(&self, leaf: &Leaf<'_>) -> anyhow::Result<(String, String)> {
         let mut names = leaf.hosts.to_vec();
         let mut uses = Vec::new();
-        if leaf.node || leaf.operator {
+        if !leaf.roles.is_empty() {
             uses.push(ExtendedKeyUsagePurpose::ClientAuth);
         }
-        if leaf.node || !leaf.operator {
+        if leaf.roles.is_empty() || leaf.roles.contains(&Role::Node) {
             uses.push(ExtendedKeyUsagePurpose::ServerAuth);
         }
-        if leaf.node {
-            names.push(role_name("node", &self.cluster));
-        }
-        if leaf.operator {
-            names.push(role_name("operator", &self.cluster));
-        }
+        names.extend(leaf.roles.iter().map(|role| role_name(role.name(), &self.cluster)));
         let mut params = params(&names, leaf.days)?;
         params.extended_key_usages = uses;
         params.key_usages = vec![KeyUsagePurpose::DigitalSignature];

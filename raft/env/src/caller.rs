@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::tls::Certificate;
+use super::tls::{Certificate, Role};
 
 /// The identity of a connection's client.
 #[derive(Clone, Debug)]
@@ -16,21 +16,12 @@ pub enum Caller {
 }
 
 impl Caller {
-    /// Whether the caller may act as a node.
-    pub fn is_node(&self) -> bool {
+    /// Whether the caller may make the calls of this role.
+    pub fn has(&self, role: Role) -> bool {
         match self {
             Caller::Unrestricted => true,
             Caller::Unauthenticated => false,
-            Caller::Certified(certificate) => certificate.roles().node,
-        }
-    }
-
-    /// Whether the caller may act as an operator.
-    pub fn is_operator(&self) -> bool {
-        match self {
-            Caller::Unrestricted => true,
-            Caller::Unauthenticated => false,
-            Caller::Certified(certificate) => certificate.roles().operator,
+            Caller::Certified(certificate) => certificate.has(role),
         }
     }
 

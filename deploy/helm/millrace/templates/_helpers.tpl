@@ -80,7 +80,7 @@ changes with the scale would restart every node at each change of it. */}}
 can leave its cluster, and `kubectl exec` runs operators' commands. */}}
 {{- define "millrace.peerNames" -}}
 {{- $cluster := printf "%s.%s.millrace" (include "millrace.fullname" .) .Release.Namespace -}}
-{{ list (printf "*.%s" (include "millrace.podDomain" .)) (printf "node.%s" $cluster) (printf "operator.%s" $cluster) | toJson }}
+{{ list (printf "*.%s" (include "millrace.podDomain" .)) (printf "node.%s" $cluster) (printf "operate.%s" $cluster) (printf "backup.%s" $cluster) | toJson }}
 {{- end -}}
 
 {{/* The alerts, with what `prometheusRule` changes in them. */}}

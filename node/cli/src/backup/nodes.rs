@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use anyhow::{Context, anyhow, ensure};
+use anyhow::{anyhow, ensure};
 use bytes::Bytes;
 use futures::future::join_all;
 use node_cluster::admin::backup::MESSAGE_BYTES_MAX;
@@ -60,7 +60,12 @@ impl Nodes {
         let servers = Vec::from_iter(server.split(',').map(str::to_owned));
         let describe = async |node: &str| nodes.describe(node, GroupId::CATALOG.0).await;
         let about = nodes.first(&servers, describe).await;
-        nodes.about = about.context("no node answers; --server selects another")?;
+        nodes.about = match about {
+            Err(error) if error.is::<Transient>() => {
+                return Err(error.context("no node answers; --server selects another"));
+            }
+            about => about?,
+        };
         let (level, known) = (nodes.about.level, nodes.env.level);
         ensure!(
             level <= known.0,

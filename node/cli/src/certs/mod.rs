@@ -4,8 +4,9 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::Context;
-use clap::{Args, Subcommand};
+use clap::{Args, Subcommand, ValueEnum};
 use node_core::config::errors::ConfigErrors;
+use raft::env::tls::Role;
 
 mod files;
 
@@ -45,9 +46,9 @@ pub enum CertKind {
         /// --advertise.
         #[arg(required = true)]
         hosts: Vec<String>,
-        /// Also allow the certificate to run operator commands.
+        /// Also give it the role operate, which `kubernetes leave` needs.
         #[arg(long)]
-        operator: bool,
+        operate: bool,
     },
     /// Create an HTTPS certificate for the AWS API. It grants no access to the cluster.
     Api {
@@ -55,8 +56,33 @@ pub enum CertKind {
         #[arg(required = true)]
         hosts: Vec<String>,
     },
-    /// Create an operator certificate for the `status`, `events` and `cluster` commands.
-    Operator,
+    /// Create a certificate for an operator. Its directory is named after its roles.
+    Operator {
+        /// One or more roles. Each includes view.
+        #[arg(required = true, value_enum)]
+        roles: Vec<OperatorRole>,
+    },
+}
+
+/// The roles that an operator can have.
+#[derive(Clone, Copy, Debug, ValueEnum)]
+pub enum OperatorRole {
+    /// Read status, events and metrics. It obtains no message and no secret.
+    View,
+    /// Change the cluster with `millrace cluster`. It can destroy data, but not read it.
+    Operate,
+    /// Take and restore backups. It can read every message and secret.
+    Backup,
+}
+
+impl From<OperatorRole> for Role {
+    fn from(role: OperatorRole) -> Role {
+        match role {
+            OperatorRole::View => Role::View,
+            OperatorRole::Operate => Role::Operate,
+            OperatorRole::Backup => Role::Backup,
+        }
+    }
 }
 
 /// Creates the CA or certificate, and prints how to use it.
@@ -74,9 +100,11 @@ pub fn run(certs: &Certs) -> anyhow::Result<()> {
         CertKind::Ca { cluster } => {
             make_authority(dir, cluster, certs.days.unwrap_or(AUTHORITY_DAYS))
         }
-        CertKind::Node { hosts, operator } => {
+        CertKind::Node { hosts, operate } => {
             let directory = dir.join(file_name(&hosts[0]));
-            let leaf = Leaf { hosts, node: true, operator: *operator, days };
+            let roles: &[Role] =
+                if *operate { &[Role::Node, Role::Operate] } else { &[Role::Node] };
+            let leaf = Leaf { hosts, roles, days };
             issue(dir, &directory, &leaf)?;
             println!(
                 "Copy {0} to the node's machine, and start the node with --peer-tls-dir.",
@@ -86,7 +114,7 @@ pub fn run(certs: &Certs) -> anyhow::Result<()> {
         }
         CertKind::Api { hosts } => {
             let directory = dir.join(format!("api-{}", file_name(&hosts[0])));
-            let leaf = Leaf { hosts, node: false, operator: false, days };
+            let leaf = Leaf { hosts, roles: &[], days };
             issue(dir, &directory, &leaf)?;
             println!(
                 "Copy {} to each node's machine, and start the nodes with --api-tls-dir. \
@@ -96,9 +124,10 @@ pub fn run(certs: &Certs) -> anyhow::Result<()> {
             );
             Ok(())
         }
-        CertKind::Operator => {
-            let directory = dir.join("operator");
-            let leaf = Leaf { hosts: &[], node: false, operator: true, days };
+        CertKind::Operator { roles } => {
+            let roles = Vec::from_iter(roles.iter().copied().map(Role::from));
+            let directory = dir.join(Vec::from_iter(roles.iter().map(|it| it.name())).join("-"));
+            let leaf = Leaf { hosts: &[], roles: &roles, days };
             issue(dir, &directory, &leaf)?;
             println!(
                 "Use it with `millrace status --tls-dir {0}`, or set MILLRACE_TLS_DIR.",
@@ -123,7 +152,7 @@ fn make_authority(dir: &Path, cluster: &str, days: u32) -> anyhow::Result<()> {
     println!(
         "Created the CA for the cluster {cluster} in {dir}. Keep {dir}/ca.key secret, and do not \
          copy it to the nodes.\n\
-         Next, run `millrace certs node HOST` for each node, and `millrace certs operator`."
+         Next, run `millrace certs node HOST` for each node, and `millrace certs operator ROLE`."
     );
     Ok(())
 }

@@ -107,6 +107,8 @@ pub enum Action {
     /// Wait until replicas and leaders are balanced. The cluster balances them automatically.
     Rebalance,
     /// Let a restored cluster accept writes, expire old data and deliver messages.
+    ///
+    /// This ends a restore, so it needs the role backup.
     Resume,
     /// Recover a group from one replica after its majority is permanently lost. Acknowledged
     /// messages may be lost.

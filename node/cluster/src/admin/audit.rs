@@ -2,6 +2,7 @@
 
 use node_core::journal::Kind;
 use raft::env::Caller;
+use raft::env::tls::Role;
 use raft::peers::server::caller_of;
 use raft::types::GroupId;
 use tonic::{Request, Response, Status};
@@ -13,7 +14,7 @@ use super::service::Service;
 type Reply<T> = Result<Response<T>, Status>;
 
 /// The admin service, with its calls recorded.
-pub struct Audited(pub(super) Service);
+pub(super) struct Audited(pub(super) Service);
 
 impl Audited {
     async fn record<I: serde::Serialize, O, F: Future<Output = Reply<O>>>(
@@ -25,7 +26,7 @@ impl Audited {
     ) -> Reply<O> {
         let caller = match caller_of(&request) {
             Caller::Unrestricted | Caller::Unauthenticated => "anonymous",
-            caller if caller.is_operator() => "operator",
+            caller if caller.has(Role::Operate) => "operator",
             _ => "node",
         };
         let input = serde_json::to_string(request.get_ref()).unwrap_or_default();

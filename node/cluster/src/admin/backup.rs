@@ -17,7 +17,7 @@ use raft::types::{GroupId, NodeId};
 use tokio::sync::Mutex;
 use tonic::{Request, Response, Status};
 
-use super::service::{Service, operator};
+use super::service::Service;
 use pb::backup_server::{Backup, BackupServer};
 use pb::{Call, Description, Encoded, Position};
 
@@ -29,7 +29,7 @@ const LEADER_TIMEOUT: Duration = Duration::from_secs(3);
 type Reply<T> = Result<Response<T>, Status>;
 
 /// The service of `proto/backup.proto`.
-pub(crate) struct Backups {
+pub(super) struct Backups {
     node: Service,
     replicas: u32,
     /// For each replica that is being written: the transfer's id and its next chunk. Two commands
@@ -39,14 +39,13 @@ pub(crate) struct Backups {
 
 impl Backups {
     /// Restored groups get `replicas` members.
-    pub(crate) fn server(node: Service, replicas: u32) -> BackupServer<Backups> {
+    pub(super) fn server(node: Service, replicas: u32) -> BackupServer<Backups> {
         let transfers = Mutex::default();
         let service = Backups { node, replicas, transfers };
         BackupServer::new(service).max_decoding_message_size(MESSAGE_BYTES_MAX)
     }
 
     fn admit(&self, request: Request<Call>) -> Result<Call, Status> {
-        operator(&request)?;
         if request.get_ref().cluster != self.node.internal()?.catalog.peers().cluster() {
             return Err(unavailable("the node belongs to another cluster"));
         }
@@ -83,7 +82,7 @@ impl Backups {
 impl Backup for Backups {
     async fn describe(&self, request: Request<Call>) -> Reply<Description> {
         let call = match request.get_ref().cluster.is_empty() {
-            true => operator(&request).map(|()| request.into_inner())?,
+            true => request.into_inner(),
             false => self.admit(request)?,
         };
         let (InternalClient { catalog, .. }, record) = self.current(call.group).await?;

@@ -6,8 +6,7 @@ use axum::extract::State;
 use axum::http::header::CONTENT_TYPE;
 use axum::http::{StatusCode, Uri};
 use axum::response::IntoResponse;
-use axum::routing::get;
-use axum::{Extension, Json, Router};
+use axum::{Extension, Json};
 use futures::future::BoxFuture;
 use node_core::edge::http::{Gate, Stop};
 use node_core::metrics;
@@ -27,6 +26,7 @@ pub mod names;
 mod placed;
 mod port;
 mod retry;
+pub(crate) mod roles;
 pub(crate) mod scrape;
 pub mod service;
 pub mod status;
@@ -95,17 +95,8 @@ pub async fn serve(
     open_metrics: bool,
     end: CancellationToken,
 ) -> anyhow::Result<()> {
-    let net = admin.node.env.net.clone();
-    let routes = Router::new()
-        .route("/health/live", get(live))
-        .route("/health/ready", get(ready))
-        .route("/metrics", get(all_metrics))
-        .route("/metrics/groups", get(metrics_of_groups))
-        .route("/status", get(node_status))
-        .route("/status/cluster", get(cluster_status))
-        .with_state(admin);
     let acceptor = Acceptor::new(listener, CONNECTIONS_MAX);
-    let port = Arc::new(Port { net, routes, gate, open_metrics });
+    let port = Arc::new(Port::new(admin, gate, open_metrics));
     let stop = Stop { drain: end.clone(), end: end.clone() };
     while let Some(accepted) = end.run_until_cancelled(acceptor.accept()).await {
         tokio::spawn(port.clone().converse(accepted, stop.clone()));

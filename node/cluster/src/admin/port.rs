@@ -1,8 +1,9 @@
 //! Access control for the admin listener.
 //!
 //! Kubernetes and load balancers probe health without a certificate, and get only yes or no. If the
-//! node requires certificates, the other pages need a cluster certificate.
+//! node requires certificates, the other pages need the role that `roles.rs` gives them.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -13,26 +14,36 @@ use hyper::body::Incoming;
 use hyper::service::Service;
 use hyper_util::service::TowerToHyperService;
 use node_core::edge::http::{self, Gate, Stop};
+use raft::env::tls::Role;
 use raft::env::{Accepted, Caller, Net};
+
+use super::{Admin, roles};
 
 /// Time allowed for a client to send its first byte and present its certificate.
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
-const HEALTH: &str = "/health/";
-const METRICS: &str = "/metrics";
 /// The response body for a caller without a certificate.
 pub(super) const CERTIFICATE_NEEDED: &str =
-    "this requires a cluster certificate: use https:// and a client certificate\n";
+    "this page needs a certificate with the role view: use https:// and a client certificate\n";
 
 /// State shared by all connections.
 pub(super) struct Port {
-    pub(super) net: Arc<dyn Net>,
-    pub(super) routes: Router,
-    pub(super) gate: Gate,
-    /// Whether `/metrics` is served without a certificate.
-    pub(super) open_metrics: bool,
+    net: Arc<dyn Net>,
+    routes: Router,
+    /// The paths that are not open to anyone.
+    roles: BTreeMap<&'static str, Role>,
+    gate: Gate,
 }
 
 impl Port {
+    pub(super) fn new(admin: Admin, gate: Gate, open_metrics: bool) -> Port {
+        let (mut routes, mut roles) = (Router::new(), BTreeMap::new());
+        for (path, role, handler) in roles::pages(open_metrics) {
+            routes = routes.route(path, handler);
+            roles.extend(role.map(|role| (path, role)));
+        }
+        Port { net: admin.node.env.net.clone(), routes: routes.with_state(admin), roles, gate }
+    }
+
     /// Serves a connection until it ends.
     pub(super) async fn converse(self: Arc<Self>, accepted: Accepted, stop: Stop) {
         let identifying = accepted.identified(&*self.net, HANDSHAKE_TIMEOUT);
@@ -66,9 +77,7 @@ impl Port {
     }
 
     fn may_see(&self, caller: &Caller, path: &str) -> bool {
-        !matches!(caller, Caller::Unauthenticated)
-            || path.starts_with(HEALTH)
-            || self.open_metrics && path.starts_with(METRICS)
+        self.roles.get(path).is_none_or(|role| caller.has(*role))
     }
 }
 

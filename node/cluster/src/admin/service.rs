@@ -1,8 +1,7 @@
 //! The admin service. Changes to the cluster are catalog commands, so any node can accept them. The
 //! planner and the group leaders carry them out (`placement`).
 //!
-//! Operators may call everything. Nodes may only make the calls that they forward to each other.
-//! See `deploy/docs/certificates.md`.
+//! `roles.rs` has checked the caller's role before a call arrives here.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -13,12 +12,9 @@ use node_core::routing::router::Router;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, CatalogRejection, RejectionReason};
 use raft::command::cluster::{DrainNode, RecoverGroup, RemoveNode};
 use raft::env::Env;
-use raft::peers::server::caller_of;
 use raft::types::GroupId;
 use tonic::{Request, Response, Status};
 
-use super::audit::Audited;
-use super::pb::admin_server::AdminServer;
 use super::{pb, status};
 use crate::cluster::feature_levels::{self, HoldError};
 use crate::cluster::peer_handler::PeerHandler;
@@ -44,11 +40,6 @@ pub struct Service {
 }
 
 impl Service {
-    /// Wraps the service for tonic.
-    pub fn server(self) -> AdminServer<Audited> {
-        AdminServer::new(Audited(self))
-    }
-
     pub(super) fn internal(&self) -> Result<InternalClient, Status> {
         let internal = self.peer_handler.internal.read().clone();
         internal.ok_or_else(|| match self.peer_handler.groups.quarantine_of(GroupId::CATALOG) {
@@ -81,9 +72,8 @@ impl Service {
 impl pb::admin_server::Admin for Service {
     async fn status(
         &self,
-        request: Request<pb::StatusRequest>,
+        _: Request<pb::StatusRequest>,
     ) -> Result<Response<pb::ClusterStatus>, Status> {
-        operator_or_node(&request, true)?;
         let catalog = self.internal()?.catalog;
         let seen = status::of_cluster(&self.router, Some(&catalog)).await;
         let mut seen = seen.ok_or_else(|| Status::unavailable(status::TIMED_OUT))?;
@@ -95,7 +85,6 @@ impl pb::admin_server::Admin for Service {
         &self,
         request: Request<pb::EventsRequest>,
     ) -> Result<Response<pb::EventsReply>, Status> {
-        operator(&request)?;
         self.gather_events(request.into_inner()).await.map(Response::new)
     }
 
@@ -103,7 +92,6 @@ impl pb::admin_server::Admin for Service {
         &self,
         request: Request<pb::DrainRequest>,
     ) -> Result<Response<pb::Done>, Status> {
-        operator(&request)?;
         let pb::DrainRequest { node, drain } = request.into_inner();
         let drain = DrainNode { node_id: node, drain };
         self.order(CatalogOp::DrainNode(drain)).await
@@ -113,7 +101,6 @@ impl pb::admin_server::Admin for Service {
         &self,
         request: Request<pb::RemoveRequest>,
     ) -> Result<Response<pb::Done>, Status> {
-        operator(&request)?;
         let node_id = request.into_inner().node;
         if self.internal()?.catalog.read(|c| c.is_removed(node_id)) {
             return Err(Status::failed_precondition(format!(
@@ -127,7 +114,6 @@ impl pb::admin_server::Admin for Service {
         &self,
         request: Request<pb::RetryRequest>,
     ) -> Result<Response<pb::RetryReply>, Status> {
-        operator_or_node(&request, request.get_ref().here)?;
         self.retry_replicas(request.into_inner()).await.map(Response::new)
     }
 
@@ -135,7 +121,6 @@ impl pb::admin_server::Admin for Service {
         &self,
         request: Request<pb::VerifyRequest>,
     ) -> Result<Response<pb::Verified>, Status> {
-        operator(&request)?;
         let group = GroupId(request.into_inner().group);
         let replica = self.peer_handler.groups.get(group);
         let replica = replica
@@ -154,7 +139,6 @@ impl pb::admin_server::Admin for Service {
         &self,
         request: Request<pb::UpgradeRequest>,
     ) -> Result<Response<pb::Done>, Status> {
-        operator(&request)?;
         let hold = request.into_inner().hold;
         match feature_levels::hold(&self.internal()?, hold).await {
             Ok(()) => Ok(Response::new(pb::Done {})),
@@ -167,9 +151,6 @@ impl pb::admin_server::Admin for Service {
         &self,
         request: Request<pb::TransferRequest>,
     ) -> Result<Response<pb::Done>, Status> {
-        // The receiving node forwards this to the catalog's leader.
-        let is_of_catalog = GroupId(request.get_ref().group) == GroupId::CATALOG;
-        operator_or_node(&request, is_of_catalog)?;
         self.transfer_leadership(request.into_inner()).await
     }
 
@@ -177,7 +158,6 @@ impl pb::admin_server::Admin for Service {
         &self,
         request: Request<pb::UnsafeRecoverRequest>,
     ) -> Result<Response<pb::Done>, Status> {
-        operator(&request)?;
         let request = request.into_inner();
         if GroupId(request.group) == GroupId::CATALOG {
             return Err(Status::failed_precondition(
@@ -193,24 +173,6 @@ impl pb::admin_server::Admin for Service {
         };
         self.order(CatalogOp::RecoverGroup(recover)).await
     }
-}
-
-/// # Errors
-/// If an operator's certificate is missing.
-pub(super) fn operator<T>(request: &Request<T>) -> Result<(), Status> {
-    operator_or_node(request, false)
-}
-
-/// `for_nodes` is true for calls that nodes make to each other.
-///
-/// # Errors
-/// If the caller is not authorized.
-fn operator_or_node<T>(request: &Request<T>, for_nodes: bool) -> Result<(), Status> {
-    let caller = caller_of(request);
-    if caller.is_operator() || for_nodes && caller.is_node() {
-        return Ok(());
-    }
-    Err(Status::permission_denied("this requires the certificate of an operator"))
 }
 
 pub(super) fn rejected(rejection: &CatalogRejection) -> Status {

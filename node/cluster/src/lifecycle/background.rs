@@ -15,7 +15,6 @@ use raft::peers::server;
 use super::core::Core;
 use super::join::Member;
 use super::tasks::Tasks;
-use crate::admin::backup::Backups;
 use crate::admin::scrape::{self, Sources};
 use crate::admin::service::Service;
 use crate::admin::{self, Admin};
@@ -50,8 +49,7 @@ impl Core {
             readiness: self.readiness.clone(),
         };
         let more = self.readiness.grpc_health(end.clone()).await;
-        let backups = Backups::server(operators.clone(), self.config.partitions.replicas);
-        let more = more.add_service(operators.server()).add_service(backups);
+        let more = admin::roles::add_services(more, operators, self.config.partitions.replicas);
         let (peers, handler) = (self.peers.clone(), self.peer_handler.clone());
         let serving = server::serve(peers, handler, peer_port, more, end.clone());
         tasks.spawn(async { serving.await.context("the peer listener failed") });

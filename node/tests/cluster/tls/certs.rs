@@ -18,14 +18,14 @@ fn keys_are_secret_and_nothing_is_overwritten() {
     assert!(said.contains("--peer-tls-dir"), "{said}");
     let said = certs(&dir, &["api", "*.example.com"]).unwrap();
     assert!(said.contains("--api-tls-dir"), "{said}");
-    let said = certs(&dir, &["operator"]).unwrap();
+    let said = certs(&dir, &["operator", "view"]).unwrap();
     assert!(said.contains("--tls-dir"), "{said}");
-    for key in ["ca.key", "host/tls.key", "api-_.example.com/tls.key", "operator/tls.key"] {
+    for key in ["ca.key", "host/tls.key", "api-_.example.com/tls.key", "view/tls.key"] {
         let mode = std::fs::metadata(dir.join(key)).unwrap().permissions().mode();
         assert_eq!(mode & 0o777, 0o600, "{key}");
     }
     let before = std::fs::read(dir.join("ca.key")).unwrap();
-    for again in [&["ca", NAME][..], &["node", "host"], &["operator"]] {
+    for again in [&["ca", NAME][..], &["node", "host"], &["operator", "view"]] {
         let rejected = certs(&dir, again).unwrap_err();
         assert!(rejected.contains("already exists"), "{rejected}");
     }

@@ -39,7 +39,7 @@ impl Secure {
     fn describe() -> Secure {
         let cluster = Cluster::describe_apart(3);
         let authority = Authority::new(&cluster.directory().join("certificates"), NAME);
-        let operator = authority.operator();
+        let operator = authority.operator("operate");
         Secure { cluster, authority, operator }
     }
 

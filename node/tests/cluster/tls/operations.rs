@@ -21,7 +21,7 @@ use super::{Secure, direct};
 const PEERS: &str = include_str!("../../../../raft/proto/peer.proto");
 const ADMIN: &str = include_str!("../../../cluster/proto/admin.proto");
 const BACKUP: &str = include_str!("../../../cluster/proto/backup.proto");
-const PAGES: &str = include_str!("../../../cluster/src/admin/mod.rs");
+const PAGES: &str = include_str!("../../../cluster/src/admin/roles.rs");
 
 const TIMEOUT: Duration = Duration::from_secs(10);
 
@@ -60,7 +60,7 @@ fn expired(authority: &Authority) -> tempfile::TempDir {
     let read = |name| std::fs::read_to_string(authority.directory().join(name)).unwrap();
     let key = KeyPair::from_pem(&read("ca.key")).unwrap();
     let issuer = Issuer::from_ca_cert_pem(&read("ca.crt"), key).unwrap();
-    let names = ["127.0.0.1", "node.orders.millrace", "operator.orders.millrace"];
+    let names = ["127.0.0.1", "node.orders.millrace", "operate.orders.millrace"];
     let mut params = CertificateParams::new(names.map(str::to_owned)).unwrap();
     params.not_after = (SystemTime::now() - Duration::from_secs(60)).into();
     let key = KeyPair::generate().unwrap();
@@ -81,12 +81,12 @@ async fn without_a_certificate_of_the_cluster_nothing_is_learned() {
         ("plain HTTP", Stranger::plain()),
         ("no certificate", Stranger::anonymous()),
         ("a foreign node", Stranger::showing(&foreign.node("127.0.0.1"))),
-        ("a foreign operator", Stranger::showing(&foreign.operator())),
+        ("a foreign operator", Stranger::showing(&foreign.operator("backup"))),
         ("an expired certificate", Stranger::showing(expired(&secure.authority).path())),
     ];
     let (peer, admin) = (secure.cluster.peer(0).to_string(), secure.cluster.admin(0).to_string());
     let pages: Vec<&str> =
-        PAGES.split(".route(\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
+        PAGES.split(" (\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
     assert!(pages.contains(&"/status"), "{pages:?}");
     for (who, net) in strangers {
         assert_eq!(direct::open(&*net, &peer, &Open::default()).await, None, "{who}");
@@ -107,29 +107,52 @@ async fn without_a_certificate_of_the_cluster_nothing_is_learned() {
     }
 }
 
-/// What nodes ask each other for as operators do.
-const OF_NODES: [&str; 2] = ["Status", "Transfer"];
+/// The role that an operation needs.
+fn role_of(path: &str) -> &'static str {
+    if operations(PEERS).iter().any(|it| it == path) {
+        "node"
+    } else if operations(BACKUP).iter().any(|it| it == path) {
+        "backup"
+    } else if path.ends_with("/Status") || path.ends_with("/Events") {
+        "view"
+    } else {
+        "operate"
+    }
+}
 
 #[tokio::test(flavor = "multi_thread")]
-async fn operators_and_nodes_have_their_own_operations() {
+async fn each_operation_needs_its_role() {
     let secure = Secure::start();
     let server = secure.cluster.peer(0).to_string();
-    let operator = Stranger::showing(&secure.operator);
-    let node = Stranger::showing(&secure.node_directory(1));
-    let code = async |net: &Arc<Stranger>, path: &str| {
-        let answer = call(net.clone(), &server, path).await;
-        answer.err().map_or(Code::Ok, |rejected| rejected.code())
-    };
-    for path in operations(PEERS) {
-        assert_eq!(code(&operator, &path).await, Code::PermissionDenied, "{path}");
-    }
-    let opened = direct::open(&*operator, &server, &Open::default()).await;
-    assert_eq!(opened.unwrap().rejection, "this takes the certificate of a node");
-    for path in [ADMIN, BACKUP].into_iter().flat_map(operations) {
-        let is_of_nodes = OF_NODES.iter().any(|name| path.ends_with(name));
-        let is_rejected = code(&node, &path).await == Code::PermissionDenied;
-        assert_eq!(is_rejected, !is_of_nodes, "{path}");
-        assert_ne!(code(&operator, &path).await, Code::PermissionDenied, "{path}");
+    let refusal = |role: &str| format!("this call needs a certificate with the role {role}");
+    for (role, directory) in [
+        ("view", secure.authority.operator("view")),
+        ("operate", secure.operator.clone()),
+        ("backup", secure.authority.operator("backup")),
+        ("node", secure.node_directory(1)),
+    ] {
+        let net = Stranger::showing(&directory);
+        for path in [PEERS, ADMIN, BACKUP].into_iter().flat_map(operations) {
+            let needed = role_of(&path);
+            // An empty transfer is one of the catalog, which nodes forward.
+            let is_forwarded = role == "node" && path.ends_with("/Transfer");
+            let is_allowed = needed == role || needed == "view" || is_forwarded;
+            let denied = call(net.clone(), &server, &path).await.err();
+            let denied = denied.filter(|status| status.code() == Code::PermissionDenied);
+            let message = denied.map(|status| status.message().to_owned());
+            if !is_allowed {
+                assert_eq!(message, Some(refusal(needed)), "{role}, {path}");
+            } else if needed == "node" {
+                // An empty message names no cluster, which is denied too.
+                assert_ne!(message, Some(refusal(needed)), "{role}, {path}");
+            } else {
+                assert_eq!(message, None, "{role}, {path}");
+            }
+        }
+        if role != "node" {
+            let opened = direct::open(&*net, &server, &Open::default()).await;
+            assert_eq!(opened.unwrap().rejection, refusal("node"));
+        }
     }
 }
 

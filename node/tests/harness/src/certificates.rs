@@ -37,10 +37,10 @@ impl Authority {
         self.directory.join(format!("api-{host}"))
     }
 
-    /// Makes a certificate for an operator.
-    pub fn operator(&self) -> PathBuf {
-        certs(&self.directory, &["operator"]).unwrap();
-        self.directory.join("operator")
+    /// Makes a certificate for an operator with this role. Gives the directory.
+    pub fn operator(&self, role: &str) -> PathBuf {
+        certs(&self.directory, &["operator", role]).unwrap();
+        self.directory.join(role)
     }
 }
 

@@ -17,20 +17,39 @@ const DOMAIN: &str = "millrace";
 pub struct Certificate {
     der: CertificateDer<'static>,
     cluster: String,
-    roles: Roles,
+    /// Never empty.
+    roles: Vec<Role>,
     expiry: Millis,
 }
 
-/// The roles of a certificate's owner.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Roles {
-    /// Take part as a node: vote, and read and write everything.
-    pub(crate) node: bool,
-    /// Administer the cluster.
-    pub(crate) operator: bool,
+/// What a certificate allows. `node/cluster/src/admin/roles.rs` has the role of each call.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    /// Votes, and reads and writes everything.
+    Node,
+    /// Reads status, events and metrics. Every other role includes this one.
+    View,
+    /// Drains and removes nodes, transfers leadership, and recovers groups.
+    Operate,
+    /// Takes and restores backups, and so reads every message and secret.
+    Backup,
 }
 
-/// The DNS name that gives a role in a cluster: `node` or `operator`.
+impl Role {
+    const ALL: [Role; 4] = [Role::Node, Role::View, Role::Operate, Role::Backup];
+
+    /// The first label of the DNS name that gives this role.
+    pub fn name(self) -> &'static str {
+        match self {
+            Role::Node => "node",
+            Role::View => "view",
+            Role::Operate => "operate",
+            Role::Backup => "backup",
+        }
+    }
+}
+
+/// The DNS name that gives a role in a cluster, such as `view.orders.millrace`.
 pub fn role_name(role: &str, cluster: &str) -> String {
     format!("{role}.{cluster}.{DOMAIN}")
 }
@@ -46,7 +65,7 @@ impl Certificate {
             .subject_alternative_name()
             .map_err(|error| CredentialsError::Unreadable(error.to_string()))?;
         let names = names.map_or(&[][..], |names| &names.value.general_names);
-        let (mut cluster, mut roles) = (None, Roles::default());
+        let (mut cluster, mut roles) = (None, Vec::new());
         for name in names {
             let GeneralName::DNSName(name) = name else {
                 continue;
@@ -54,11 +73,7 @@ impl Certificate {
             let Some((role, of)) = role_in(name) else {
                 continue;
             };
-            match role {
-                "node" => roles.node = true,
-                "operator" => roles.operator = true,
-                _ => continue,
-            }
+            roles.push(role);
             if cluster.is_some_and(|known| known != of) {
                 return Err(CredentialsError::SeveralClusters);
             }
@@ -77,9 +92,8 @@ impl Certificate {
         &self.cluster
     }
 
-    /// The owner's roles.
-    pub(crate) fn roles(&self) -> Roles {
-        self.roles
+    pub(crate) fn has(&self, role: Role) -> bool {
+        role == Role::View || self.roles.contains(&role)
     }
 
     /// When it expires.
@@ -114,8 +128,9 @@ fn expiry_in(parsed: &X509Certificate<'_>) -> Millis {
 }
 
 /// The role and the cluster in a name such as `node.orders.millrace`.
-fn role_in(name: &str) -> Option<(&str, &str)> {
-    name.strip_suffix(DOMAIN)?.strip_suffix('.')?.split_once('.')
+fn role_in(name: &str) -> Option<(Role, &str)> {
+    let (label, cluster) = name.strip_suffix(DOMAIN)?.strip_suffix('.')?.split_once('.')?;
+    Some((Role::ALL.into_iter().find(|role| role.name() == label)?, cluster))
 }
 
 /// The host of `host:port`, without the brackets of an IPv6 address.

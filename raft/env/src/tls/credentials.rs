@@ -16,7 +16,7 @@ use tokio_rustls::rustls::{CipherSuite, ClientConfig, Error, RootCertStore, Serv
 
 use super::certificate::expiry_of;
 use super::verify::{Clients, Nodes};
-use super::{Certificate, Side};
+use super::{Certificate, Role, Side};
 
 /// The CA's certificate, this process's certificate, and its key.
 pub const FILES: [&str; 3] = [AUTHORITY, CERTIFICATE, KEY];
@@ -38,8 +38,8 @@ pub enum CredentialsError {
     Invalid(#[from] Error),
     /// The certificate names no Millrace role.
     #[error(
-        "the certificate gives no role; it needs the DNS name node.CLUSTER.millrace or \
-         operator.CLUSTER.millrace"
+        "the certificate gives no role; it needs the DNS name ROLE.CLUSTER.millrace, where ROLE \
+         is node, view, operate or backup"
     )]
     NoRole,
     /// The certificate names more than one cluster.
@@ -75,7 +75,7 @@ impl Credentials {
         let clients = Clients::new(roots.clone(), provider.clone(), own.cluster())?;
         clients.verify_client_cert(first, &chain[1..], UnixTime::now())?;
         if let Side::Node { host, .. } = side {
-            if !own.roles().node {
+            if !own.has(Role::Node) {
                 return Err(CredentialsError::NoNode(own.cluster().to_owned()));
             }
             if !own.is_for(host) {

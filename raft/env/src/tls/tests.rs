@@ -84,12 +84,28 @@ async fn nodes_and_operators_know_each_other() {
     let authority = authority();
     let (one, _one) = secure(&authority, &[HOST, "node.a.millrace"], node(false));
     let caller = meet(&one, &one).await.unwrap();
-    assert!(caller.is_node() && !caller.is_operator());
+    assert!(caller.has(Role::Node) && !caller.has(Role::Operate));
     assert!(caller.is_at("127.0.0.1:4567") && caller.is_at(HOST));
     assert!(!caller.is_at("127.0.0.2:4567") && !caller.is_at(""));
-    let (operator, _operator) = secure(&authority, &["operator.a.millrace"], Side::Operator);
+    let (operator, _operator) = secure(&authority, &["operate.a.millrace"], Side::Operator);
     let caller = meet(&operator, &one).await.unwrap();
-    assert!(caller.is_operator() && !caller.is_node() && !caller.is_at(HOST));
+    assert!(caller.has(Role::Operate) && !caller.has(Role::Node) && !caller.is_at(HOST));
+}
+
+#[tokio::test]
+async fn a_role_includes_only_view() {
+    let authority = authority();
+    let (one, _one) = secure(&authority, &[HOST, "node.a.millrace"], node(false));
+    for (name, expected) in [
+        ("view.a.millrace", [false, true, false, false]),
+        ("operate.a.millrace", [false, true, true, false]),
+        ("backup.a.millrace", [false, true, false, true]),
+    ] {
+        let (operator, _operator) = secure(&authority, &[name, "*.a.millrace"], Side::Operator);
+        let caller = meet(&operator, &one).await.unwrap();
+        let roles = [Role::Node, Role::View, Role::Operate, Role::Backup];
+        assert_eq!(roles.map(|role| caller.has(role)), expected, "{name}");
+    }
 }
 
 #[tokio::test]
@@ -105,7 +121,7 @@ async fn certificates_of_others_are_rejected_on_both_sides() {
     // A node checks the host, an operator does not.
     let elsewhere = Side::Node { host: "elsewhere".to_owned(), or_plain: false };
     let (elsewhere, _elsewhere) = secure(&authority, &["elsewhere", "node.a.millrace"], elsewhere);
-    let (operator, _operator) = secure(&authority, &["operator.a.millrace"], Side::Operator);
+    let (operator, _operator) = secure(&authority, &["operate.a.millrace"], Side::Operator);
     meet(&one, &elsewhere).await.unwrap_err();
     meet(&operator, &elsewhere).await.unwrap();
     // An operator is no server.
@@ -120,7 +136,7 @@ async fn who_knows_no_tls_is_a_stranger_unless_all_are_welcome() {
     let (open, _open) = secure(&authority, &names, node(true));
     let caller = meet(&TokioNet, &strict).await.unwrap();
     assert!(matches!(caller, Caller::Unauthenticated));
-    assert!(!caller.is_node() && !caller.is_operator() && !caller.is_at(HOST));
+    assert!(!caller.has(Role::Node) && !caller.has(Role::View) && !caller.is_at(HOST));
     assert!(matches!(meet(&TokioNet, &open).await.unwrap(), Caller::Unrestricted));
     assert!(matches!(meet(&open, &strict).await.unwrap(), Caller::Certified(_)));
 }
@@ -134,9 +150,9 @@ fn certificates_that_others_would_reject_are_not_used() {
     assert!(rejection(node(false)).contains("gives no role"));
     certify(directory.path(), &authority, &["elsewhere", "node.a.millrace"]);
     assert!(rejection(node(false)).contains("is not for 127.0.0.1"));
-    certify(directory.path(), &authority, &[HOST, "operator.a.millrace"]);
+    certify(directory.path(), &authority, &[HOST, "operate.a.millrace"]);
     assert!(rejection(node(false)).contains("not a node certificate"));
-    certify(directory.path(), &authority, &["node.a.millrace", "operator.b.millrace"]);
+    certify(directory.path(), &authority, &["node.a.millrace", "operate.b.millrace"]);
     assert!(rejection(Side::Operator).contains("several clusters"));
     let past = SystemTime::now() - HOUR;
     certify_until(directory.path(), &authority, &[HOST, "node.a.millrace"], past);

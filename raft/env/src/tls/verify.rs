@@ -17,7 +17,7 @@ use tokio_rustls::rustls::{
     SignatureScheme,
 };
 
-use super::{Certificate, CredentialsError};
+use super::{Certificate, CredentialsError, Role};
 
 /// Verifies client certificates: signed by the CA, valid now, and for this cluster. Permissions are
 /// checked elsewhere.
@@ -112,7 +112,7 @@ impl ServerCertVerifier for Nodes {
         if !self.any_host {
             verify_server_name(&parsed, server_name)?;
         }
-        match ensure_of(&self.cluster, end_entity)?.roles().node {
+        match ensure_of(&self.cluster, end_entity)?.has(Role::Node) {
             true => Ok(ServerCertVerified::assertion()),
             false => Err(CertificateError::ApplicationVerificationFailure.into()),
         }

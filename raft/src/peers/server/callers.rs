@@ -3,30 +3,44 @@
 //! A certificate names hosts, not a node id, because the cluster may assign another id. So a caller
 //! needs a certificate for the host that the catalog records for its id.
 
+use tonic::service::Interceptor;
 use tonic::{Request, Status};
 
 use super::Peers;
 use crate::env::Caller;
+use crate::env::tls::Role;
 use crate::peers::pb::frame::Body;
 use crate::types::NodeId;
 
-/// The sender of a request. Each service of [`serve`](super::serve) checks it before answering.
+/// The sender of a request.
 pub fn caller_of<T>(request: &Request<T>) -> Caller {
     let caller = request.extensions().get().cloned();
     caller.unwrap_or(Caller::Unauthenticated)
 }
 
-/// The caller, if it is a node.
-pub(super) fn node_of<T>(request: &Request<T>) -> Result<Caller, Status> {
-    let caller = caller_of(request);
-    check_node(&caller).map(|()| caller)
+/// Rejects callers without a role. As an interceptor, it covers every call of a service, and
+/// rejects it before its message is read.
+#[derive(Clone, Copy)]
+pub struct RequiredRole(pub Role);
+
+impl RequiredRole {
+    /// # Errors
+    /// If the caller lacks the role. The message names it.
+    pub fn check(self, caller: &Caller) -> Result<(), Status> {
+        if caller.has(self.0) {
+            return Ok(());
+        }
+        let role = self.0.name();
+        Err(Status::permission_denied(format!(
+            "this call needs a certificate with the role {role}"
+        )))
+    }
 }
 
-/// Rejects a caller that is not a node.
-pub(super) fn check_node(caller: &Caller) -> Result<(), Status> {
-    match caller.is_node() {
-        true => Ok(()),
-        false => Err(Status::permission_denied("this takes the certificate of a node")),
+impl Interceptor for RequiredRole {
+    fn call(&mut self, request: Request<()>) -> Result<Request<()>, Status> {
+        self.check(&caller_of(&request))?;
+        Ok(request)
     }
 }
 

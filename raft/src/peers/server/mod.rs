@@ -3,12 +3,14 @@
 use std::sync::Arc;
 
 use tokio_util::sync::CancellationToken;
+use tonic::service::interceptor::InterceptedService;
 use tonic::{Request, Response, Status};
 
 use super::channel::{HTTP_FRAME_BYTES_MAX, WINDOW_BYTES};
 use super::pb::frame::Body;
 use super::pb::peers_server::PeersServer;
 use super::{MESSAGE_BYTES_MAX, Peers, feature_level, pb};
+use crate::env::tls::Role;
 use crate::env::{BoxFuture, Caller, Listener};
 use crate::feature_level::Level;
 use crate::types::{GroupId, NodeId};
@@ -17,8 +19,8 @@ mod callers;
 mod frames;
 mod incoming;
 
-pub use callers::caller_of;
-use callers::{check_address, check_node, check_number, node_of};
+pub use callers::{RequiredRole, caller_of};
+use callers::{check_address, check_number};
 use incoming::incoming;
 
 /// Calls that one connection may have under way. Nodes and operators need a few.
@@ -105,7 +107,7 @@ pub async fn serve(
         .max_concurrent_streams(STREAMS_MAX)
         .tcp_nodelay(true)
         .add_routes(more)
-        .add_service(service)
+        .add_service(InterceptedService::new(service, RequiredRole(Role::Node)))
         .serve_with_incoming_shutdown(incoming, stop.cancelled_owned())
         .await
 }
@@ -120,7 +122,7 @@ struct Service {
 impl Service {
     /// Authorises a new stream, and returns the caller's node id.
     fn admit(&self, certified: &Caller, open: &pb::Open) -> Result<NodeId, Status> {
-        check_node(certified)?;
+        RequiredRole(Role::Node).check(certified)?;
         self.check_cluster(&open.cluster)?;
         self.check_recipient(open.to)?;
         let caller = NodeId(open.node);
@@ -161,7 +163,7 @@ impl pb::peers_server::Peers for Service {
         &self,
         request: Request<pb::HelloRequest>,
     ) -> Result<Response<pb::HelloReply>, Status> {
-        let caller = node_of(&request)?;
+        let caller = caller_of(&request);
         let answered = self.inbound.hello(request.into_inner(), &caller).await;
         answered.map(Response::new)
     }
@@ -170,7 +172,7 @@ impl pb::peers_server::Peers for Service {
         &self,
         request: Request<pb::PayloadRequest>,
     ) -> Result<Response<pb::PayloadReply>, Status> {
-        let caller = node_of(&request)?;
+        let caller = caller_of(&request);
         let request = request.into_inner();
         check_number(&self.peers, &caller, NodeId(request.from))?;
         self.check_cluster(&request.cluster)?;
@@ -183,7 +185,7 @@ impl pb::peers_server::Peers for Service {
         &self,
         request: Request<pb::SnapshotOffer>,
     ) -> Result<Response<pb::SnapshotTaken>, Status> {
-        let caller = node_of(&request)?;
+        let caller = caller_of(&request);
         let offer = request.into_inner();
         let leader = offer.vote.as_ref().map_or(0, |vote| vote.node);
         check_number(&self.peers, &caller, NodeId(leader))?;
@@ -197,7 +199,7 @@ impl pb::peers_server::Peers for Service {
         &self,
         request: Request<pb::SnapshotRequest>,
     ) -> Result<Response<pb::SnapshotChunk>, Status> {
-        let caller = node_of(&request)?;
+        let caller = caller_of(&request);
         let request = request.into_inner();
         check_number(&self.peers, &caller, NodeId(request.from))?;
         self.check_cluster(&request.cluster)?;

@@ -22,7 +22,7 @@ use crate::operator_tls::OperatorTls;
 /// Flags of `kubernetes leave`.
 #[derive(Args, Debug)]
 pub struct Flags {
-    /// The pod's certificate, which must also have the operator role.
+    /// The pod's certificate, which must also have the role operate.
     #[command(flatten)]
     pub proof: OperatorTls,
     /// This pod's name, which ends with its ordinal in the StatefulSet.

@@ -53,7 +53,7 @@ async fn fetch<T: DeserializeOwned>(
         let body = read_body(body, STATUS_BYTES_MAX).await?;
         ensure!(
             body != CERTIFICATE_NEEDED,
-            "this node requires an operator certificate: pass its directory with --tls-dir"
+            "this node needs a certificate with the role view: pass its directory with --tls-dir"
         );
         ensure!(body != TIMED_OUT, TIMED_OUT);
         serde_json::from_slice(&body).ok().context(WRONG_PORT)
