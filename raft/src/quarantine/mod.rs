@@ -22,8 +22,8 @@ mod ledger;
 
 pub(crate) use ledger::Ledger;
 
-/// The longest text of a panic that is kept, in bytes.
-const TEXT_BYTES_MAX: usize = 512;
+/// Stands for a panic's message that was formatted at run time.
+const WITHHELD: &str = "the node's log has the message";
 
 /// The cause of a quarantine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,21 +75,18 @@ pub struct Quarantine {
     pub version: String,
 }
 
-/// Returns the result of `body`, or its panic message. The panic hook has logged the location.
+/// Returns the result of `body`, or its panic message. The panic hook has logged both that and the
+/// location.
 ///
 /// After a panic, the caller must not use anything that `body` changes.
 pub(crate) fn guarded<T>(body: impl FnOnce() -> T) -> Result<T, String> {
     catch_unwind(AssertUnwindSafe(body)).map_err(|panic| text(&*panic))
 }
 
+/// Keeps only a literal. A formatted message can quote stored data, as that of a failed string
+/// slice does, and every viewer of the cluster's status reads this text.
 fn text(panic: &(dyn Any + Send)) -> String {
-    let text = match (panic.downcast_ref::<&str>(), panic.downcast_ref::<String>()) {
-        (Some(text), _) => text,
-        (None, Some(text)) => text.as_str(),
-        (None, None) => "a panic without a message",
-    };
-    let end = (0..=TEXT_BYTES_MAX.min(text.len())).rfind(|at| text.is_char_boundary(*at));
-    text[..end.unwrap_or(0)].to_owned()
+    panic.downcast_ref::<&str>().copied().unwrap_or(WITHHELD).to_owned()
 }
 
 #[cfg(test)]
@@ -97,15 +94,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_panic_becomes_its_text() {
+    fn a_panic_becomes_its_text_unless_that_can_quote_data() {
         assert_eq!(guarded(|| 7), Ok(7));
-        let index = 3;
-        let formatted = guarded(|| panic!("entry {index}"));
-        assert_eq!(formatted, Err::<(), _>("entry 3".to_owned()));
         assert_eq!(guarded(|| panic!("plain")), Err::<(), _>("plain".to_owned()));
-        let long = guarded(|| panic!("{}", "ü".repeat(TEXT_BYTES_MAX)));
-        assert_eq!(long.map_err(|text| text.len()), Err::<(), _>(TEXT_BYTES_MAX));
-        let other = guarded(|| std::panic::panic_any(7_u8));
-        assert_eq!(other, Err::<(), _>("a panic without a message".to_owned()));
+        let body = "ü is a secret".to_owned();
+        assert_eq!(guarded(|| body.split_at(1).0), Err(WITHHELD.to_owned()));
+        assert_eq!(guarded(|| panic!("entry {body}")), Err::<(), _>(WITHHELD.to_owned()));
     }
 }

@@ -231,7 +231,7 @@ async fn a_panic_while_a_checkpoint_is_written_or_the_state_is_read_concerns_one
     tend_until(&[&node], || node.groups.quarantined().len() == 2).await;
     let reasons = node.groups.quarantined().into_iter().map(|q| q.broken.reason);
     let reasons: Vec<String> = reasons.collect();
-    assert!(reasons[0].contains("a group's name is short"), "{reasons:?}");
+    assert!(reasons[0].contains("the node's log has the message"), "{reasons:?}");
     assert!(reasons[1].contains("a reader panics"), "{reasons:?}");
     assert!(crate::groups::node::open(&node.groups, 3).await.leadership().leads);
 }

@@ -35,7 +35,8 @@ impl Tasks {
     pub(super) async fn failed(&mut self) -> anyhow::Error {
         match self.all.join_next().await {
             Some(Ok(Err(error))) => error,
-            Some(Err(panic)) => anyhow::anyhow!("a background task panicked: {panic}"),
+            // The journal gets this text, and a panic's message can quote stored data.
+            Some(Err(_)) => anyhow::anyhow!("a background task panicked; see the node's log"),
             Some(Ok(Ok(()))) | None => anyhow::anyhow!("a background task stopped unexpectedly"),
         }
     }
