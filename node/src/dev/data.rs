@@ -68,6 +68,11 @@ impl DataDir {
         self.path.join("flink-state")
     }
 
+    /// The certificate for the peer and admin ports. A reset keeps it.
+    pub(super) fn peer_tls(&self) -> PathBuf {
+        self.path.join("peer-tls")
+    }
+
     /// Whether [`DataDir::clear`] would delete only what `dev` made.
     pub(super) fn is_owned(&self) -> bool {
         self.has(OWNED)

@@ -70,6 +70,7 @@ async fn live(
     let directory = dev.data_dir.as_deref().unwrap_or(Path::new("millrace-dev"));
     let data = DataDir::open((!dev.ephemeral).then_some(directory), &env)?;
     tracing::info!(data = %data.path.display(), "starting three nodes");
+    let env = setup::secure_peers(env, access.mode, &data)?;
     let (tls, certificate) = setup::certify(&env, http.tls.dir.take(), &data.path)?;
     http.tls.server = Some(tls.clone());
     let (sender, orders) = tokio::sync::mpsc::channel(ORDERS_MAX);
@@ -117,6 +118,17 @@ fn endpoint(dev: &Dev, http: &HttpOptions, index: u16) -> String {
     public.map_or_else(|| format!("http://{address}"), ToString::to_string)
 }
 
+/// The banner's line that gives `millrace status` its certificate, if it needs one.
+fn export_peer_tls(setup: &Setup) -> String {
+    if setup.access.mode != Mode::Enforce {
+        return String::new();
+    }
+    let directory = setup.data.peer_tls();
+    let directory = std::path::absolute(&directory).unwrap_or(directory);
+    let quoted = directory.display().to_string().replace('\'', r"'\''");
+    format!("\n    export MILLRACE_TLS_DIR='{quoted}'")
+}
+
 /// Prints the banner. Testcontainers waits for its last line.
 fn announce(setup: &Setup, certificate: &Path, endpoints: &[String]) {
     let credentials = match setup.access.mode {
@@ -155,7 +167,7 @@ Paste this into another shell:
     export AWS_ENDPOINT_URL={endpoint}
     {credentials}
     export AWS_REGION=us-east-1 AWS_DEFAULT_REGION=us-east-1
-    export MILLRACE_SERVER=127.0.0.1:{peer_port}
+    export MILLRACE_SERVER=127.0.0.1:{peer_port}{peer_tls}
 
 The SDKs for Python, JavaScript, Java and Go need nothing else. To try it with the AWS CLI:
 
@@ -170,6 +182,7 @@ Ready.",
 endpoint = endpoints[0],
 console = node_admin::CONSOLE_PATH,
         peer_port = setup.dev.port() + 1,
+        peer_tls = export_peer_tls(setup),
         certificate = certificate.display(),
         inbox = node_sns::inbox::PATH,
     );

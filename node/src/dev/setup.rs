@@ -15,7 +15,7 @@ use node_core::config::{
 use node_object_store::{Directory, StoreConfig};
 use raft::env::Env;
 use raft::env::encryption::MasterKeys;
-use raft::env::tls::ServerTls;
+use raft::env::tls::{SecureNet, ServerTls, Side};
 use raft::groups::ScrubOptions;
 use raft::peers::snapshot::SnapshotOptions;
 use raft::store::BlobOptions;
@@ -30,6 +30,8 @@ use crate::settings::{api_tls, ffmpeg};
 
 /// The file of the certificate that clients see.
 const CERTIFICATE: &str = "tls.crt";
+/// The host at which the nodes reach each other.
+const HOST: &str = "127.0.0.1";
 /// An empty node has four log segments, so this decides the size of an empty data directory.
 const SEGMENT_BYTES: u64 = 1 << 20;
 /// A node's log may grow to this many segments before checkpoints are forced.
@@ -98,7 +100,7 @@ impl Setup {
             listen: address(0, index),
             peer_listen: address(1, index),
             admin_listen: address(2, index),
-            advertise: "127.0.0.1".to_owned(),
+            advertise: HOST.to_owned(),
             seeds: (0..NODES).map(|i| address(1, i)).collect(),
             bootstrap_expect: Some(usize::from(NODES)),
             zone: String::new(),
@@ -125,6 +127,17 @@ impl Setup {
             peer_security: PeerSecurity::default(),
         }
     }
+}
+
+/// With `--auth enforce`, makes the peer and admin ports require a certificate, as a server's do.
+pub(super) fn secure_peers(env: Env, mode: Mode, data: &DataDir) -> anyhow::Result<Env> {
+    if mode != Mode::Enforce {
+        return Ok(env);
+    }
+    node_cli::certs::issue_for_dev(&data.peer_tls(), HOST)?;
+    let side = Side::Node { host: HOST.to_owned(), or_plain: false };
+    let net = SecureNet::open(env.net.clone(), data.peer_tls(), side)?;
+    Ok(Env { net: Arc::new(net), ..env })
 }
 
 /// Loads the certificate from the given directory, or generates one. A generated one is written to

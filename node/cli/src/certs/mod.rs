@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use anyhow::Context;
 use clap::{Args, Subcommand, ValueEnum};
 use node_core::config::errors::ConfigErrors;
-use raft::env::tls::Role;
+use raft::env::tls::{FILES, Role};
 
 mod files;
 
@@ -138,6 +138,21 @@ pub fn run(certs: &Certs) -> anyhow::Result<()> {
     }
 }
 
+/// Writes a certificate with all roles for the nodes of `dev` at `host`, and for their developer.
+/// It replaces that of an earlier start. The key of its new CA is not kept.
+///
+/// # Errors
+/// If a file cannot be written.
+pub fn issue_for_dev(directory: &Path, host: &str) -> anyhow::Result<()> {
+    for name in FILES {
+        // If a file remains, its creation fails.
+        let _ = std::fs::remove_file(directory.join(name));
+    }
+    let (hosts, roles) = ([host.to_owned()], [Role::Node, Role::Operate, Role::Backup]);
+    let leaf = Leaf { hosts: &hosts, roles: &roles, days: AUTHORITY_DAYS };
+    write_leaf(&Ca::new("dev", AUTHORITY_DAYS)?, directory, &leaf)
+}
+
 /// Converts a host to a valid directory name.
 fn file_name(host: &str) -> String {
     host.replace(['*', '/', ':'], "_")
@@ -164,7 +179,10 @@ fn issue(dir: &Path, directory: &Path, leaf: &Leaf<'_>) -> anyhow::Result<()> {
             format!("cannot read {}; create a CA with `millrace certs ca CLUSTER`", path.display())
         })
     };
-    let authority = Ca::read(read("ca.crt")?, &read("ca.key")?)?;
+    write_leaf(&Ca::read(read("ca.crt")?, &read("ca.key")?)?, directory, leaf)
+}
+
+fn write_leaf(authority: &Ca, directory: &Path, leaf: &Leaf<'_>) -> anyhow::Result<()> {
     let (certificate, key) = authority.issue(leaf)?;
     create_directory(directory)?;
     create(&directory.join("tls.key"), &key, true)?;

@@ -37,6 +37,7 @@ mod lambda_streams;
 mod lambda_triggers;
 mod memory;
 mod metrics;
+mod operator_roles;
 mod overview;
 mod peek_queues;
 mod python;
