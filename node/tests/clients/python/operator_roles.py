@@ -114,7 +114,7 @@ def only_the_role_backup_obtains_secrets(stack):
         equal([secret for secret in [*secrets, ROOT[1]] if secret in "".join(seen)], [])
         equal(found_in("stolen", secrets), [])
         # It cannot have replicas sent to a machine of its own.
-        joining = f"server --node-id 4 --data-dir node4 --seeds {seeds} --peer-tls-dir {role['MILLRACE_TLS_DIR']}"
+        joining = f"server --node-id 4 --data-dir node4 --advertise 127.0.0.4 --seeds {seeds} --peer-tls-dir {role['MILLRACE_TLS_DIR']}"
         fails(joining, "not a node certificate", **VARIABLES)
     for role in view, backup:
         for change in CHANGES:
