@@ -5,6 +5,7 @@ import base64
 import os
 import subprocess
 import sys
+import tempfile
 
 import yaml
 from api_server import serving
@@ -13,6 +14,9 @@ CHART = sys.argv[1]
 NOTHING = []
 OWN_SECRETS = ["--set", "auth.rootSecret=our-root", "--set", "encryption.secret=our-key"]
 FLINK = ["--set", "flink.enabled=true,flink.secret=ours,flink.claim=checkpoints"]
+RUNNERS = ["--set", "runners.replicas=1,runners.secret=ours"]
+BACKUPS = ["--set", "backup.schedule=@daily,backup.url=http://store/b,backup.secret=store,backup.keySecret=key"]
+OWN_CA = "-----BEGIN CERTIFICATE-----"
 ROOT, MASTER_KEY = "release-millrace-root", "release-millrace-master-key"
 
 # Settings that must not install, and a word of the reason.
@@ -42,6 +46,10 @@ REJECTED = [
     (["--set", "scaling.workloads.workers.name=one,scaling.workloads.workers.kind=Job"], "kind"),
     (["--set", "scaling.templates[0]=workers=shell"], "templates"),
     (["--set", "runners.replicas=1"], "runners.secret"),
+    ([*RUNNERS, "--set", "apiTls.secret=ours"], "runners.endpoint"),
+    ([*FLINK, "--set", "apiTls.secret=ours"], "flink.endpoint"),
+    (["--set", "apiTls.ca=ca.crt"], "/apiTls/ca"),
+    ([*BACKUPS, "--set", "peerTls.secret=own"], "backup.tlsSecret"),
     (["--set", "runners.maxProcesses=0"], "maxProcesses"),
     (["--set", "runners.resources.limits.memory=lots"], "memory"),
     ([*FLINK, "--set", "flink.secret="], "flink.secret"),
@@ -83,8 +91,8 @@ def render(*flags):
     return [document for document in yaml.safe_load_all(done.stdout) if document]
 
 
-def one(objects, kind):
-    found = [document for document in objects if document["kind"] == kind]
+def one(objects, kind, name=None):
+    found = [it for it in objects if it["kind"] == kind and name in (None, it["metadata"]["name"])]
     assert len(found) == 1, f"{len(found)} of {kind}"
     return found[0]
 
@@ -110,7 +118,7 @@ def chart_version_restarts_nobody():
 
 def pods_are_restricted():
     """What the Pod Security Standard `restricted` demands."""
-    objects = render("--set", "runners.replicas=1,runners.secret=ours")
+    objects = render(*RUNNERS)
     pods = [one(objects, kind)["spec"]["template"]["spec"] for kind in ("StatefulSet", "Deployment")]
     flink = render(*FLINK)
     pods.append(one(flink, "Deployment")["spec"]["template"]["spec"])
@@ -189,11 +197,38 @@ def what_is_added_arrives():
     assert own == [f"messages-{n}" for n in range(1, 6)], own
 
 
+def certified_names(secret, entry):
+    """The DNS names of a certificate in a secret, whose `ca.crt` must have signed it."""
+    with tempfile.NamedTemporaryFile() as authority:
+        authority.write(base64.b64decode(secret["data"]["ca.crt"]))
+        authority.flush()
+        certificate = base64.b64decode(secret["data"][entry])
+        subprocess.check_output(["openssl", "verify", "-x509_strict", "-CAfile", authority.name], input=certificate)
+    names = subprocess.check_output(["openssl", "x509", "-noout", "-ext", "subjectAltName"], input=certificate)
+    return [word.strip(",").removeprefix("DNS:") for word in names.decode().split() if word.startswith("DNS:")]
+
+
+def the_backup_job_has_only_its_role():
+    def mounted(objects):
+        volumes = one(objects, "CronJob")["spec"]["jobTemplate"]["spec"]["template"]["spec"]["volumes"]
+        return next(volume["secret"] for volume in volumes if volume["name"] == "certificates")
+
+    role = ["backup.release-millrace.messages.millrace"]
+    objects = render(*BACKUPS)
+    files = {item["path"]: item["key"] for item in mounted(objects)["items"]}
+    assert files == {"ca.crt": "ca.crt", "tls.crt": "backup.crt", "tls.key": "backup.key"}
+    assert certified_names(secrets_of(objects)[mounted(objects)["secretName"]], "backup.crt") == role
+    objects = render(*BACKUPS, "--set", "peerTls.certManager.issuer=ours")
+    issued = {it["spec"]["secretName"]: it["spec"]["dnsNames"] for it in objects if it["kind"] == "Certificate"}
+    assert issued[mounted(objects)["secretName"]] == role
+    assert mounted(render(*BACKUPS, "--set", "peerTls.secret=own,backup.tlsSecret=job"))["secretName"] == "job"
+
+
 def nodes_show_certificates():
     """By default ones that the chart makes, for all pods; without only if that was asked for."""
 
     def look(*flags):
-        objects = render(*OWN_SECRETS, *flags)
+        objects = render(*OWN_SECRETS, "--set", "apiTls.secret=ours", *flags)
         pod = one(objects, "StatefulSet")["spec"]["template"]["spec"]
         variables = {variable["name"]: variable.get("value") for variable in pod["containers"][0]["env"]}
         secrets = [volume["secret"]["secretName"] for volume in pod["volumes"] if volume["name"] == "peer-certificates"]
@@ -203,14 +238,12 @@ def nodes_show_certificates():
     name = "release-millrace-peer-tls"
     insecure, shows, secrets, [secret] = look()
     assert (insecure, shows, secrets, secret["metadata"]["name"]) == ("false", True, [name], name)
-    command = ["openssl", "x509", "-noout", "-ext", "subjectAltName"]
-    certificate = base64.b64decode(secret["data"]["tls.crt"])
-    names = subprocess.run(command, input=certificate, capture_output=True, check=True).stdout.decode()
-    for wanted in ("*.release-millrace-peers.messages.svc.cluster.local", "node.release-millrace.messages.millrace"):
-        assert f"DNS:{wanted}" in names, names
+    wanted = ["*.release-millrace-peers.messages.svc.cluster.local"]
+    wanted += [f"{role}.release-millrace.messages.millrace" for role in ("node", "operate", "backup")]
+    assert certified_names(secret, "tls.crt") == wanted
     insecure, shows, secrets, [certificate] = look("--set", "peerTls.certManager.issuer=ours")
     assert (insecure, shows, secrets, certificate["spec"]["secretName"]) == ("false", True, [name], name)
-    assert "node.release-millrace.messages.millrace" in certificate["spec"]["dnsNames"]
+    assert certificate["spec"]["dnsNames"] == wanted
     assert look("--set", "peerTls.secret=own") == ("false", True, ["own"], NOTHING)
     assert look("--set", "peerTls.enabled=false") == ("true", False, NOTHING, NOTHING)
     assert look("--set", "peerTls.acceptPlain=true")[:2] == ("true", True)
@@ -226,7 +259,7 @@ def clients_see_the_certificate_that_was_given():
         return secrets.get(name), directories.get(name), variables.get("MILLRACE_API_TLS_DIR")
 
     directory = "/etc/millrace/api-certificate"
-    assert look() == (None, None, None)
+    assert look() == ("release-millrace-api-tls", directory, directory)
     assert look("--set", "apiTls.secret=ours", "--set", "peerTls.enabled=false") == ("ours", directory, directory)
 
 
@@ -261,15 +294,15 @@ def a_new_release_is_protected():
     own = render(*OWN_SECRETS)
     volumes = one(own, "StatefulSet")["spec"]["template"]["spec"]["volumes"]
     assert [volume["secret"]["secretName"] for volume in volumes[:2]] == ["our-root", "our-key"]
-    assert list(secrets_of(own)) == ["release-millrace-peer-tls"]
+    assert list(secrets_of(own)) == ["release-millrace-api-tls", "release-millrace-peer-tls"]
     assert protection(render("-f", os.path.join(CHART, "ci/single.yaml"))) == ("off", False)
 
 
 def upgrades_keep_secrets_and_settings():
-    first = render("--set", "auth.mode=audit")
+    first = render("--set", "auth.mode=audit", *RUNNERS)
     volume = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data-release-millrace-1"}}
     with serving(first) as live:
-        assert render(*live) == first
+        assert render(*live, *RUNNERS) == first
     # After an uninstall.
     with serving([volume, *secrets_of(first).values()]) as live:
         assert secrets_of(render(*live)) == secrets_of(first)
@@ -306,7 +339,7 @@ def nodes_reach_the_store():
         "ACCESS_KEY_ID": {"name": "store-credentials", "key": "accessKeyId"},
         "SECRET_ACCESS_KEY": {"name": "store-credentials", "key": "secretAccessKey"},
     }
-    assert {"ports": [{"port": 8333}]} in one(objects, "NetworkPolicy")["spec"]["egress"]
+    assert {"ports": [{"port": 8333}]} in one(objects, "NetworkPolicy", "messages")["spec"]["egress"]
 
 
 def nodes_scale_only_the_named_workloads():
@@ -323,7 +356,7 @@ def nodes_scale_only_the_named_workloads():
     templates = "batch=processes,encoders=kubernetes:messages/deployment/encoder,indexers=kubernetes:search/statefulset/indexer"
     assert node_of(objects)["env"][-1] == {"name": "MILLRACE_SCALING_TEMPLATE", "value": templates}
     assert one(objects, "StatefulSet")["spec"]["template"]["spec"]["automountServiceAccountToken"] is True
-    assert {"ports": [{"port": 443}, {"port": 6443}]} in one(objects, "NetworkPolicy")["spec"]["egress"]
+    assert {"ports": [{"port": 443}, {"port": 6443}]} in one(objects, "NetworkPolicy", "messages")["spec"]["egress"]
     for without in ("rbac.create=false", "scaling=null"):
         assert not [document for document in render(*flags, "--set", without) if document["kind"] == "Role"]
 
@@ -335,7 +368,7 @@ def runners_have_nothing_of_a_node():
     runner = one(objects, "Deployment")["spec"]["template"]
     pod, labels = runner["spec"], runner["metadata"]["labels"]
     assert pod["automountServiceAccountToken"] is False and "serviceAccountName" not in pod
-    assert pod["volumes"] == [{"name": "tmp", "emptyDir": {"sizeLimit": "8Gi"}}]
+    assert pod["volumes"] == [{"name": "tmp", "emptyDir": {"sizeLimit": "8Gi"}}, {"name": "api-ca", "configMap": {"name": "messages-api-ca"}}]
     [container] = pod["containers"]
     assert {v["valueFrom"]["secretKeyRef"]["name"] for v in container["env"] if "valueFrom" in v} == {"runner-credentials"}
     assert "--grace-seconds=120" in container["args"] and pod["terminationGracePeriodSeconds"] > 120
@@ -347,7 +380,7 @@ def runners_have_nothing_of_a_node():
             return False
         return all((labels[e["key"]] in e["values"]) == (e["operator"] == "In") for e in selector.get("matchExpressions", NOTHING))
 
-    rules = one(objects, "NetworkPolicy")["spec"]["ingress"]
+    rules = one(objects, "NetworkPolicy", "messages")["spec"]["ingress"]
     assert [rule["ports"] for rule in rules if any(map(admits, rule["from"]))] == [[{"port": "aws"}]]
 
 
@@ -360,7 +393,7 @@ def flink_stays_in_its_namespace():
     assert "secret" not in str(one(flink, "PodTemplate")).lower()
     rules = one(others, "NetworkPolicy")["spec"]["ingress"]
     assert [rule["ports"] for rule in rules if "messages-flink" in str(rule)] == [[{"port": "aws"}]]
-    policy = one(flink, "NetworkPolicy")["spec"]
+    policy = one(flink, "NetworkPolicy", "release-millrace-flink")["spec"]
     application = one(flink, "PodTemplate")["template"]["metadata"]["labels"]
     runner = one(flink, "Deployment")["spec"]["template"]["metadata"]["labels"]
     assert policy["podSelector"]["matchLabels"] == application != runner
@@ -368,7 +401,54 @@ def flink_stays_in_its_namespace():
     assert sources == [[{"podSelector": {"matchLabels": runner}}]]
 
 
+def runners_verify_the_nodes():
+    def link(objects):
+        """The runner's endpoint, and the text of its --ca-bundle."""
+        runner = one(objects, "Deployment")
+        pod = runner["spec"]["template"]["spec"]
+        flags = dict(argument.split("=", 1) for argument in pod["containers"][0]["args"][2:])
+        if "--ca-bundle" not in flags:
+            assert "api-ca" not in str(pod)
+            return flags["--endpoint"], None
+        directory, entry = os.path.split(flags["--ca-bundle"])
+        [mount] = [it["name"] for it in pod["containers"][0]["volumeMounts"] if it["mountPath"] == directory]
+        [name] = [it["configMap"]["name"] for it in pod["volumes"] if it["name"] == mount]
+        trusted = one(objects, "ConfigMap", name)
+        assert trusted["metadata"]["namespace"] == runner["metadata"]["namespace"]
+        return flags["--endpoint"], trusted["data"][entry]
+
+    host = "release-millrace.messages.svc.cluster.local"
+    for section, flags in ("runners", RUNNERS), ("flink", FLINK):
+        objects = render(*flags)
+        secret = secrets_of(objects)["release-millrace-api-tls"]
+        assert link(objects) == (f"https://{host}:4566", base64.b64decode(secret["data"]["ca.crt"]).decode())
+        assert host in certified_names(secret, "tls.crt")
+        assert link(render(*flags, "--set", f"apiTls.secret=ours,apiTls.ca={OWN_CA}")) == (f"https://{host}:4566", OWN_CA)
+        assert link(render(*flags, "--set", f"{section}.endpoint=https://front")) == ("https://front", None)
+
+
+def runners_reach_only_what_they_need():
+    for flags, extra, ports in (RUNNERS, "runners", [53, 53]), (FLINK, "flink", [53, 53, 443, 6443]):
+        objects = render(*flags, "--set", f"{extra}.extraEgress[0].ports[0].port=5432")
+        runner = one(objects, "Deployment")
+        policy = one(objects, "NetworkPolicy", runner["metadata"]["name"].removesuffix("-runner") + "-runner")
+        assert policy["metadata"]["namespace"] == runner["metadata"]["namespace"]
+        policy = policy["spec"]
+        assert policy["podSelector"]["matchLabels"] == runner["spec"]["template"]["metadata"]["labels"]
+        assert policy["policyTypes"] == ["Ingress", "Egress"] and "ingress" not in policy
+        anywhere = [port["port"] for rule in policy["egress"] if "to" not in rule for port in rule["ports"]]
+        assert anywhere == [*ports, 5432], anywhere
+        pods = {rule["ports"][0]["port"]: rule["to"][0]["podSelector"] for rule in policy["egress"] if "to" in rule}
+        assert pods.pop(4566) == one(objects, "StatefulSet")["spec"]["selector"]
+        if flags is FLINK:
+            assert pods.pop(8081)["matchLabels"] == one(objects, "PodTemplate")["template"]["metadata"]["labels"]
+        assert not pods
+
+
 RULES = [
+    runners_verify_the_nodes,
+    runners_reach_only_what_they_need,
+    the_backup_job_has_only_its_role,
     flink_stays_in_its_namespace,
     runners_have_nothing_of_a_node,
     nodes_scale_only_the_named_workloads,

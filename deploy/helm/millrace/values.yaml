@@ -84,6 +84,8 @@ backup:
   secret: ""
   # A secret whose entry `keys` encrypts the backups. Keep a copy outside this cluster.
   keySecret: ""
+  # With peerTls.secret: a secret with ca.crt, and a tls.crt and tls.key that have the role backup.
+  tlsSecret: ""
   keep: 7
   # More flags of the command, such as --bytes-per-second=8000000.
   args: []
@@ -125,7 +127,7 @@ runners:
   image: ""
   # A secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
   secret: ""
-  # Defaults to the release's service, over HTTP.
+  # Defaults to the release's service, over HTTPS.
   endpoint: ""
   maxProcesses: 16
   graceSeconds: 60
@@ -136,6 +138,8 @@ runners:
       memory: 1Gi
     limits:
       memory: 4Gi
+  # NetworkPolicy rules for what functions may reach besides the nodes and DNS.
+  extraEgress: []
   nodeSelector: {}
   tolerations: []
 
@@ -156,7 +160,7 @@ flink:
     region: ""
   # Defaults to the nodes' image, with -flink after its tag.
   image: ""
-  # Defaults to the release's service, over HTTP.
+  # Defaults to the release's service, over HTTPS.
   endpoint: ""
   maxApplications: 8
   # For each job manager and task manager.
@@ -165,7 +169,7 @@ flink:
   tmpSize: 8Gi
   # Flink's options for all applications, as strings.
   options: {}
-  # NetworkPolicy rules for what else applications may reach.
+  # NetworkPolicy rules for what else applications and their runner may reach.
   extraEgress: []
   nodeSelector: {}
   tolerations: []
@@ -186,10 +190,12 @@ encryption:
   # A secret with the master key. Without one, the chart creates it at install.
   secret: ""
 
-# HTTPS for clients, on the same port as plain HTTP. Without a secret, each node uses a self-signed certificate.
+# HTTPS for clients, on the same port as plain HTTP. Without a secret, the chart creates a certificate at install.
 apiTls:
   # A secret with tls.crt and tls.key, valid for the names that clients use.
   secret: ""
+  # The CA of that secret or of the runners' endpoint, as PEM. Runners trust it.
+  ca: ""
 
 # TLS between nodes. Without a secret or an issuer, the chart creates certificates at install.
 peerTls:

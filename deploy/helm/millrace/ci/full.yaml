@@ -71,6 +71,10 @@ encryption:
   secret: our-master-key
 apiTls:
   secret: api-certificate
+  ca: |
+    -----BEGIN CERTIFICATE-----
+    b3Vycw==
+    -----END CERTIFICATE-----
 serviceAccount:
   name: messages-nodes
   annotations:
@@ -152,6 +156,8 @@ runners:
   secret: runner-credentials
   graceSeconds: 120
   nodeSelector: {pool: functions}
+  extraEgress:
+    - ports: [{port: 5432}]
 backup:
   schedule: "0 3 * * *"
   url: http://store.storage:8333/backups

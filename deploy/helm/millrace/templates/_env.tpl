@@ -57,10 +57,8 @@
 {{- end }}
 - name: MILLRACE_INSECURE_PEERS
   value: {{ or (not .Values.peerTls.enabled) .Values.peerTls.acceptPlain | quote }}
-{{- if .Values.apiTls.secret }}
 - name: MILLRACE_API_TLS_DIR
   value: /etc/millrace/api-certificate
-{{- end }}
 - name: MILLRACE_AUTH
   value: {{ $access.mode | quote }}
 - name: MILLRACE_ROOT_CREDENTIALS_FILE

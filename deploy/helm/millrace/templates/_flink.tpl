@@ -4,12 +4,10 @@ The values under `flink`, as JSON. Defaults are repeated here, because
 */}}
 {{- define "millrace.flink" -}}
 {{- $name := include "millrace.fullname" . -}}
-{{- $host := printf "%s.%s.svc.%s" $name .Release.Namespace .Values.clusterDomain -}}
 {{- dict
   "name" (printf "%s-flink" $name)
   "namespace" (printf "%s-flink" .Release.Namespace)
   "image" (printf "%s-flink" (include "millrace.image" .))
-  "endpoint" (printf "http://%s:%v" $host .Values.service.port)
   "s3" dict
   "maxApplications" 8
   "memoryMiB" 1536
@@ -27,7 +25,7 @@ metadata:
     {{- include "millrace.labels" . | nindent 4 }}
 {{- end -}}
 
-{{/* What the pods of the runner and of applications have in common. */}}
+{{/* What the pods of the runner and of applications have in common. It ends with the list of volumes. */}}
 {{- define "millrace.flinkPod" -}}
 {{- $flink := include "millrace.flink" . | fromJson -}}
 enableServiceLinks: false

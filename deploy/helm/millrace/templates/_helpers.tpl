@@ -76,11 +76,19 @@ changes with the scale would restart every node at each change of it. */}}
 {{ .Values.peerTls.secret | default (printf "%s-peer-tls" (include "millrace.fullname" .)) }}
 {{- end -}}
 
-{{/* The names in the certificate that all pods share: the hosts of all of them, whatever the scale, and both roles, so that a pod
-can leave its cluster, and `kubectl exec` runs operators' commands. */}}
+{{/* The end of the DNS names that give roles. */}}
+{{- define "millrace.roleDomain" -}}
+{{ include "millrace.fullname" . }}.{{ .Release.Namespace }}.millrace
+{{- end -}}
+
+{{/* The names in the certificate that all nodes share: their hosts at any scale, and all roles. The preStop hook needs `operate`,
+and `kubectl exec` runs operators' commands. A node's key can read and change everything anyway. */}}
 {{- define "millrace.peerNames" -}}
-{{- $cluster := printf "%s.%s.millrace" (include "millrace.fullname" .) .Release.Namespace -}}
-{{ list (printf "*.%s" (include "millrace.podDomain" .)) (printf "node.%s" $cluster) (printf "operate.%s" $cluster) (printf "backup.%s" $cluster) | toJson }}
+{{- $names := list (printf "*.%s" (include "millrace.podDomain" .)) -}}
+{{- range list "node" "operate" "backup" -}}
+{{- $names = append $names (printf "%s.%s" . (include "millrace.roleDomain" $)) -}}
+{{- end -}}
+{{ toJson $names }}
 {{- end -}}
 
 {{/* The alerts, with what `prometheusRule` changes in them. */}}

@@ -6,8 +6,18 @@
 {{- end }}
 {{- $_ := required "backups need backup.url" $backup.url }}
 {{- $secrets := dict }}
-{{- if $backup.keySecret }}{{ $_ = set $secrets "backup-key" $backup.keySecret }}{{ end }}
-{{- if .Values.peerTls.enabled }}{{ $_ = set $secrets "certificates" (include "millrace.peerSecret" .) }}{{ end }}
+{{- if $backup.keySecret }}{{ $_ = set $secrets "backup-key" (dict "secretName" $backup.keySecret) }}{{ end }}
+{{- if .Values.peerTls.enabled }}
+{{- /* The job gets only the role backup, and never the nodes' key. */}}
+{{- $certificate := dict "secretName" ($backup.tlsSecret | default (printf "%s-backup-tls" (include "millrace.fullname" .))) }}
+{{- if and .Values.peerTls.secret (not $backup.tlsSecret) }}
+{{- fail "with peerTls.secret, backups need backup.tlsSecret: a certificate of the same CA with the role backup" }}
+{{- else if not (or $backup.tlsSecret .Values.peerTls.certManager.issuer) }}
+{{- $items := list (dict "key" "ca.crt" "path" "ca.crt") (dict "key" "backup.crt" "path" "tls.crt") (dict "key" "backup.key" "path" "tls.key") }}
+{{- $certificate = dict "secretName" (include "millrace.peerSecret" .) "items" $items }}
+{{- end }}
+{{- $_ = set $secrets "certificates" $certificate }}
+{{- end }}
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -84,7 +94,7 @@ spec:
             {{- range $name, $secret := $secrets }}
             - name: {{ $name }}
               secret:
-                secretName: {{ $secret | quote }}
+                {{- toYaml $secret | nindent 16 }}
                 defaultMode: 0440
             {{- end }}
 {{- end }}

@@ -12,6 +12,7 @@
 {{- if and $flink.s3.url (not (and $flink.s3.endpoint $flink.secret)) }}
 {{- fail "flink.s3.url needs flink.s3.endpoint, and the store's key in flink.secret" }}
 {{- end }}
+{{- $link := include "millrace.runnerLink" (list . "flink") | fromJson }}
 apiVersion: apps/v1
 kind: Deployment
 {{ include "millrace.flinkMetadata" . }}
@@ -29,6 +30,11 @@ spec:
         app.kubernetes.io/component: flink-runner
     spec:
       {{- include "millrace.flinkPod" . | nindent 6 }}
+        {{- with $link.ca }}
+        - name: api-ca
+          configMap:
+            name: {{ . }}
+        {{- end }}
       serviceAccountName: {{ $flink.name }}
       containers:
         - name: runner
@@ -39,7 +45,11 @@ spec:
             - flink
             - run
             - --pod-template={{ $flink.name }}
-            - --endpoint={{ $flink.endpoint }}
+            - --endpoint={{ $link.endpoint }}
+            {{- if $link.ca }}
+            # The runner passes it on to each application.
+            - --ca-bundle=/etc/millrace/api-ca/ca.crt
+            {{- end }}
             {{- if $flink.claim }}
             - --state=/state
             {{- else }}
@@ -65,10 +75,15 @@ spec:
             limits: {memory: 512Mi}
           securityContext:
             {{- toYaml .Values.securityContext | nindent 12 }}
-          {{- if $flink.claim }}
+          {{- if or $flink.claim $link.ca }}
           volumeMounts:
+            {{- if $flink.claim }}
             - name: state
               mountPath: /state
+            {{- end }}
+            {{- if $link.ca }}
+            - {name: api-ca, mountPath: /etc/millrace/api-ca, readOnly: true}
+            {{- end }}
           {{- end }}
 ---
 # The runner makes job managers and task managers from this. Deleting it ends all of them.
@@ -123,24 +138,43 @@ spec:
               {{- include "millrace.selector" . | nindent 14 }}
               app.kubernetes.io/component: flink-runner
   egress:
-    - ports:
-        - port: 4566
-      to:
-        - namespaceSelector:
-            matchLabels:
-              kubernetes.io/metadata.name: {{ .Release.Namespace | quote }}
-          podSelector:
-            matchLabels:
-              {{- include "millrace.nodes" . | nindent 14 }}
-    # DNS, and the API server, which can only be matched by port.
-    - ports:
-        - {port: 53, protocol: UDP}
-        - {port: 53}
-        - {port: 443}
-        - {port: 6443}
+    {{- include "millrace.runnerEgress" . | nindent 4 }}
+    # The API server can only be matched by port.
+    - ports: [{port: 443}, {port: 6443}]
     {{- with $flink.extraEgress }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
+{{- if .Values.networkPolicy.enabled }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: {{ $flink.name }}-runner
+  namespace: {{ $flink.namespace | quote }}
+  labels:
+    {{- include "millrace.labels" . | nindent 4 }}
+spec:
+  podSelector:
+    matchLabels:
+      {{- include "millrace.selector" . | nindent 6 }}
+      app.kubernetes.io/component: flink-runner
+  policyTypes: [Ingress, Egress]
+  egress:
+    {{- include "millrace.runnerEgress" . | nindent 4 }}
+    - ports: [{port: 443}, {port: 6443}]
+    # The REST API of job managers.
+    - ports:
+        - port: 8081
+      to:
+        - podSelector:
+            matchLabels:
+              {{- include "millrace.selector" . | nindent 14 }}
+              app.kubernetes.io/component: flink
+    # It needs the store of checkpoints, as applications do.
+    {{- with $flink.extraEgress }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+{{- end }}
 ---
 apiVersion: v1
 kind: ServiceAccount

@@ -2,6 +2,7 @@
 {{- $runners := .Values.runners | default dict -}}
 {{- if $runners.replicas }}
 {{- $name := include "millrace.fullname" . }}
+{{- $link := include "millrace.runnerLink" (list . "runners") | fromJson }}
 {{- $grace := dig "graceSeconds" 60 $runners }}
 {{- if and (empty $runners.secret) (eq (include "millrace.access" . | fromJson).mode "enforce") }}
 {{- fail "runners need credentials: set runners.secret, as deploy/docs/functions.md describes" }}
@@ -44,7 +45,10 @@ spec:
           args:
             - functions
             - run
-            - --endpoint={{ $runners.endpoint | default (printf "http://%s.%s.svc.%s:%v" $name .Release.Namespace .Values.clusterDomain .Values.service.port) }}
+            - --endpoint={{ $link.endpoint }}
+            {{- if $link.ca }}
+            - --ca-bundle=/etc/millrace/api-ca/ca.crt
+            {{- end }}
             - --max-processes={{ $runners.maxProcesses | default 16 }}
             - --grace-seconds={{ $grace }}
           env:
@@ -66,11 +70,41 @@ spec:
           volumeMounts:
             - name: tmp
               mountPath: /tmp
+            {{- if $link.ca }}
+            - {name: api-ca, mountPath: /etc/millrace/api-ca, readOnly: true}
+            {{- end }}
       volumes:
         - name: tmp
           emptyDir:
             sizeLimit: {{ $runners.tmpSize | default "8Gi" }}
+        {{- with $link.ca }}
+        - name: api-ca
+          configMap:
+            name: {{ . }}
+        {{- end }}
       {{- with pick $runners "nodeSelector" "tolerations" }}
       {{- toYaml . | nindent 6 }}
       {{- end }}
+{{- if .Values.networkPolicy.enabled }}
+---
+# Functions share the runner's network. Nothing needs to connect to it.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: {{ $name }}-runner
+  namespace: {{ .Release.Namespace }}
+  labels:
+    {{- include "millrace.labels" . | nindent 4 }}
+spec:
+  podSelector:
+    matchLabels:
+      {{- include "millrace.selector" . | nindent 6 }}
+      app.kubernetes.io/component: runner
+  policyTypes: [Ingress, Egress]
+  egress:
+    {{- include "millrace.runnerEgress" . | nindent 4 }}
+    {{- with $runners.extraEgress }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+{{- end }}
 {{- end }}

@@ -135,11 +135,9 @@ spec:
               mountPath: /etc/millrace/certificates
               readOnly: true
             {{- end }}
-            {{- if .Values.apiTls.secret }}
             - name: api-certificate
               mountPath: /etc/millrace/api-certificate
               readOnly: true
-            {{- end }}
             {{- with .Values.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -163,12 +161,10 @@ spec:
             secretName: {{ include "millrace.peerSecret" . }}
             defaultMode: 0440
         {{- end }}
-        {{- with .Values.apiTls.secret }}
         - name: api-certificate
           secret:
-            secretName: {{ . }}
+            secretName: {{ include "millrace.apiSecret" . }}
             defaultMode: 0440
-        {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
