@@ -106,6 +106,11 @@ impl Pattern {
         }
     }
 
+    /// Whether the pattern spells out `prefix`, in any case.
+    pub(crate) fn starts_with(&self, prefix: &str) -> bool {
+        has_prefix(&self.bytes, prefix)
+    }
+
     fn expand(&self, context: &Context<'_>) -> Option<Cow<'_, [u8]>> {
         if self.variables.is_empty() {
             return Some(Cow::Borrowed(&self.bytes));
@@ -127,6 +132,11 @@ impl Pattern {
         expanded.extend_from_slice(&self.bytes[copied..]);
         Some(Cow::Owned(expanded))
     }
+}
+
+/// Case is ignored.
+pub(crate) fn has_prefix(text: &[u8], prefix: &str) -> bool {
+    text.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix.as_bytes()))
 }
 
 /// Wildcards stay within their field, except in a pattern with fewer fields than an ARN.

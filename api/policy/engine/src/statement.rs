@@ -5,9 +5,14 @@ use serde_json::{Value, json};
 
 use crate::condition::Condition;
 use crate::context::Context;
-use crate::pattern::{Comparison, Pattern, Variables};
+use crate::pattern::{Comparison, Pattern, Variables, has_prefix};
 use crate::principal::{Caller, Named, Selector};
 use crate::validation::{BAD_VALUE, Malformed, PolicyKind, check_elements};
+
+/// The prefix of actions that see or change the cluster, or other accounts.
+const CLUSTER_PREFIX: &str = "millrace:";
+/// The one action with that prefix that stays within the caller's account.
+const OVERVIEW: &str = "millrace:GetOverview";
 
 /// An absent element matches everything.
 #[derive(Debug)]
@@ -90,7 +95,12 @@ impl Statement {
                 *negated != values.iter().any(|pattern| pattern.matches(value, context))
             })
         };
-        covers(&self.actions, action).then_some(())?;
+        let covers_action = if self.effect == Effect::Allow && is_cluster_wide(action) {
+            self.names_cluster_action(action, context)
+        } else {
+            covers(&self.actions, action)
+        };
+        covers_action.then_some(())?;
         let named = match &self.principals {
             Some(principals) => {
                 context.spend(principals.values.len());
@@ -103,6 +113,16 @@ impl Statement {
         let failed = self.conditions.iter().filter(|one| !one.holds(self.effect, context)).count();
         (failed == 0).then_some(named)
     }
+
+    /// A policy that was written for AWS must not grant such an action with `*` or `NotAction`.
+    fn names_cluster_action(&self, action: &str, context: &Context<'_>) -> bool {
+        let names = |one: &Pattern| one.starts_with(CLUSTER_PREFIX) && one.matches(action, context);
+        self.actions.as_ref().is_some_and(|all| !all.negated && all.values.iter().any(names))
+    }
+}
+
+fn is_cluster_wide(action: &str) -> bool {
+    has_prefix(action.as_bytes(), CLUSTER_PREFIX) && !action.eq_ignore_ascii_case(OVERVIEW)
 }
 
 fn default_to_nothing<T>(element: &mut Option<Element<T>>) {

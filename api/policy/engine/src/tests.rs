@@ -83,6 +83,37 @@ fn send(identity: &Identity, resource: &str, changes: Value) -> Decision {
 }
 
 #[test]
+fn only_a_pattern_with_the_prefix_grants_a_cluster_wide_action() {
+    const POLL: &str = "millrace:PollInvocations";
+    let decide = |identity: &Identity, action| {
+        let context = |_: &str| Vec::new();
+        let request = Request { action, resource: "*", resource_policy: None, context: &context };
+        evaluate(identity, &request)
+    };
+    let with = |mut identity: Identity, changes| {
+        identity.policies.push(Arc::new(policy(PolicyKind::Identity, changes)));
+        identity
+    };
+    let runner = || with(user(), json!({"Action": "Millrace:Poll*"}));
+    for (caller, expected) in [
+        (root(), Allowed),
+        (runner(), Allowed),
+        (admin(user()), ImplicitDeny(Source::Identity)),
+        (with(user(), json!({"Action": "millrace:Get*"})), ImplicitDeny(Source::Identity)),
+        (
+            with(user(), json!({"Action": null, "NotAction": "millrace:GetCluster"})),
+            ImplicitDeny(Source::Identity),
+        ),
+        (with(runner(), json!({"Effect": "Deny"})), ExplicitDeny(Source::Identity)),
+        (bounded(runner(), "*"), ImplicitDeny(Source::Boundary)),
+        (limited(runner(), "*"), ImplicitDeny(Source::Session)),
+    ] {
+        assert_eq!(decide(&caller, POLL), expected);
+    }
+    assert_eq!(decide(&admin(user()), "millrace:GetOverview"), Allowed);
+}
+
+#[test]
 fn a_closer_name_grants_more() {
     let [identity, boundary, limit, resource] =
         [Source::Identity, Source::Boundary, Source::Session, Source::Resource].map(ImplicitDeny);

@@ -10,6 +10,7 @@ use api_wire::arn::Arn;
 use api_wire::error::{self, ApiError};
 use api_wire::protocol::Input;
 use api_wire::signature::AuthError;
+use api_wire::types::AccountId;
 
 use super::management::audit_event;
 use super::{Context, Request};
@@ -156,6 +157,20 @@ impl Request<'_> {
         self.name_resource(&target.arn);
         let denied = self.backend.access.denial(&self.requester, action, target, keys);
         denied.map_or(Ok(()), |denied| self.reject(&denied, &target.arn))
+    }
+
+    /// Checks an operation that sees or changes the cluster, or other accounts. Its action is
+    /// `millrace:OPERATION`, which no wildcard for AWS's actions grants.
+    ///
+    /// # Errors
+    /// As for [`Request::authorize`]. Callers outside the operator's account are always denied.
+    pub fn authorize_cluster(&self, target: &Target) -> Result<(), ApiError> {
+        let action = format!("millrace:{}", self.call.operation.0.name);
+        if self.requester.account() == Some(AccountId::default_account().as_str()) {
+            return self.authorize(&action, target, &Keys::default());
+        }
+        self.name_resource(&target.arn);
+        self.deny(&action, &target.arn, "because only account 000000000000 may do so")
     }
 
     /// Names the call's resource in the audit trail. Only the first name counts.

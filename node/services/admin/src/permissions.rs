@@ -2,7 +2,6 @@
 
 use api_admin::*;
 use api_wire::error::ApiError;
-use api_wire::types::AccountId;
 use node_core::access::{Keys, Target};
 use node_core::service::Request;
 
@@ -13,11 +12,11 @@ type Checked = Result<(), ApiError>;
 node_core::permissions! { Admin, |context, input|
     Empty => match context.call.operation.0.name {
         "GetSession" => Ok(()),
-        _ => on_cluster(context),
+        _ => context.authorize_cluster(&Target::any()),
     };
     EventsInput => match &input.arn {
         Some(arn) => owner_only(context, arn),
-        None => on_cluster(context),
+        None => context.authorize_cluster(&Target::any()),
     };
 
     OverviewInput => context.authorize(&context.action(), &Target::any(), &Keys::default());
@@ -74,15 +73,5 @@ fn owner_only(request: &Request<'_>, resource: &str) -> Checked {
     match request.requester.account() == Some(arn.account) {
         true => Ok(()),
         false => request.deny(&action(request, arn.service), resource, reason),
-    }
-}
-
-/// Facts about the cluster name the resources of all accounts.
-fn on_cluster(request: &Request<'_>) -> Checked {
-    let action = request.action();
-    request.authorize(&action, &Target::any(), &Keys::default())?;
-    match request.requester.account() == Some(AccountId::default_account().as_str()) {
-        true => Ok(()),
-        false => request.deny(&action, "*", "because only the operator's account may do so"),
     }
 }

@@ -9,7 +9,8 @@ use crate::control::tags::{name_in, pairs};
 use crate::{Analytics, PRINCIPAL, Result};
 
 node_core::permissions! { Analytics, |context, input|
-    runner::Heartbeat => crate::runners::authorize(context);
+    // A runner sees the settings and credentials of all accounts.
+    runner::Heartbeat => context.authorize_cluster(&Target::any());
     runner::ReadCode, runner::Logs => crate::runners::jobs::authorize(context, &input.application);
     CreateApplicationInput => create(context, input);
     ListApplicationsInput => context.authorize(&context.action(), &Target::any(), &Keys::default());

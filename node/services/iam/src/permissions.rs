@@ -102,32 +102,45 @@ node_core::permissions! { Iam, |context, input|
         None => Question::about(context, input.policy_source_arn.clone()).check(),
     };
 
-    CreateAccountInput => cluster_root_only(context, input.account_id.as_deref());
-    ResetAccountRootKeysInput => cluster_root_only(context, Some(&input.account_id));
-    ListAccountsInput => cluster_root_only(context, None);
+    CreateAccountInput => manage_accounts(context, input.account_id.as_deref());
+    ResetAccountRootKeysInput => reset_root_keys(context, &input.account_id);
+    ListAccountsInput => manage_accounts(context, None);
 }
 
-/// Checks the operation's own action. AWS lets credentials from `GetSessionToken` call IAM only
-/// with MFA, and those from `GetFederationToken` never.
+/// Checks the operation's own action.
 fn allow(context: &Context<'_>, target: &Target, keys: &Keys) -> Result {
+    check_credentials(context, &target.arn)?;
+    context.authorize(&context.action(), target, keys)
+}
+
+/// AWS lets credentials from `GetSessionToken` call IAM only with MFA, and those from
+/// `GetFederationToken` never.
+fn check_credentials(context: &Context<'_>, resource: &str) -> Result {
     use CredentialsKind::{FederationToken, SessionToken};
     if matches!(context.requester.kind, SessionToken | FederationToken) {
         let reason =
             "because credentials from GetSessionToken or GetFederationToken cannot call IAM";
-        context.deny(&context.action(), &target.arn, reason)?;
+        context.deny(&context.action(), resource, reason)?;
     }
-    context.authorize(&context.action(), target, keys)
+    Ok(())
 }
 
-/// No policy can grant the management of accounts.
-fn cluster_root_only(context: &Context<'_>, account: Option<&str>) -> Result {
+/// Checks an operation on one account, or on all.
+fn manage_accounts(context: &Context<'_>, account: Option<&str>) -> Result {
     let arn = Kind::Account.arn(CLUSTER_ACCOUNT, None, account.unwrap_or_default());
-    let caller = &context.requester.identity.principal;
-    if !matches!(caller, Principal::Root { account, .. } if account == CLUSTER_ACCOUNT) {
-        let reason = format!("because only the root user of account {CLUSTER_ACCOUNT} may do so");
-        context.deny(&context.action(), &arn, &reason)?;
+    check_credentials(context, &arn)?;
+    context.authorize_cluster(&Target::named(arn))
+}
+
+/// The caller gets the keys of any root user, also the cluster's. So no policy can grant this.
+fn reset_root_keys(context: &Context<'_>, account: &str) -> Result {
+    manage_accounts(context, Some(account))?;
+    if matches!(context.requester.identity.principal, Principal::Root { .. }) {
+        return Ok(());
     }
-    Question::about(context, arn).check()
+    let arn = Kind::Account.arn(CLUSTER_ACCOUNT, None, account);
+    let reason = format!("because only the root user of account {CLUSTER_ACCOUNT} may do so");
+    context.deny("millrace:ResetAccountRootKeys", &arn, &reason)
 }
 
 fn pass_role(context: &Context<'_>, name: &str) -> Result {

@@ -14,7 +14,8 @@ node_core::permissions! { Lambda, |context, input|
         let qualifier = input.qualifier.as_deref();
         check(context, "lambda:InvokeFunction", &input.function_name, qualifier)
     };
-    RunnerRequest => crate::runners::authorize(context);
+    // A runner sees the code, events and credentials of all accounts.
+    RunnerRequest => context.authorize_cluster(&Target::any());
     CreateFunctionInput => create(context, input);
     ListFunctionsInput => context.authorize(&context.action(), &Target::any(), &Keys::default());
     UpdateFunctionConfigurationInput => {

@@ -7,9 +7,8 @@ use api_lambda::runner::{
 use api_lambda::{RunnerRequest, RunnerResponse, ensure};
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, service_unavailable};
-use api_wire::types::{AccountId, Blob};
+use api_wire::types::Blob;
 use bytes::Bytes;
-use node_core::access::{Keys, Target};
 use node_core::service::Backend;
 use node_shared::code;
 use node_shared::logs::{Append, Event};
@@ -22,15 +21,6 @@ use crate::invoker::{convert, encode};
 use crate::{Context, PRINCIPAL, partitions};
 
 type Response = Result<RunnerResponse, ApiError>;
-
-/// A runner sees the code, events and credentials of all accounts. So it must be the operator's.
-pub(crate) fn authorize(context: &Context<'_>) -> Result<(), ApiError> {
-    let action = context.action();
-    match context.requester.account() == Some(AccountId::default_account().as_str()) {
-        true => context.authorize(&action, &Target::any(), &Keys::default()),
-        false => context.deny(&action, "*", "because only account 000000000000 may have runners"),
-    }
-}
 
 pub(crate) async fn poll_invocations(context: &Context<'_>, input: RunnerRequest) -> Response {
     let poll: Poll = parse(input).await?;

@@ -168,5 +168,5 @@ def a_zip_bomb_is_rejected_even_if_its_headers_lie(cluster):
 
 if __name__ == "__main__":
     actions = ["PollInvocations", "ReportInvocation", "ReadFunctionCode", "PutFunctionLogs"]
-    with Runner(root(sys.argv[1:2]).user(allow([f"lambda:{action}" for action in actions]))):
+    with Runner(root(sys.argv[1:2]).user(allow([f"millrace:{action}" for action in actions]))):
         main()

@@ -157,7 +157,7 @@ def only_the_operator_has_runners_and_functions_get_their_roles():
     actions = {"poll": "PollInvocations", "report": "ReportInvocation", "logs": "PutFunctionLogs", "code": "ReadFunctionCode"}
     invoker = admin.user(allow("lambda:InvokeFunction"))
     for path, action in actions.items():
-        callers = (other, invoker, admin.user(allow(f"lambda:{action}")))
+        callers = (other, invoker, admin.user(allow(f"millrace:{action}")))
         equal([post(caller, path, {})[0] for caller in callers], [403, 403, 400], action)
     function = Function(other, "")
     rejected("AccessDeniedException", nodes[0].invoke, status=403, FunctionName=function.arn)

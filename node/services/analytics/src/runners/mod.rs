@@ -15,8 +15,6 @@ use std::time::Duration;
 use api_analytics::errors::{ensure, invalid};
 use api_analytics::runner::{Assignments, Heartbeat, Report};
 use api_wire::error::service_unavailable;
-use api_wire::types::AccountId;
-use node_core::access::{Keys, Target};
 use node_core::service::Backend;
 use raft::command::catalog::ResourceKey;
 use raft::peers::pb::{ServiceCall, ServiceMessage};
@@ -47,15 +45,6 @@ enum Question {
     Obstacle { runtime: String, storage: Option<String> },
     Dashboard { id: String },
     Reports { account: String, region: String },
-}
-
-/// A runner sees the settings and credentials of all accounts. So it must be the operator's.
-pub(crate) fn authorize(context: &Context<'_>) -> Result<()> {
-    if context.requester.account() != Some(AccountId::default_account().as_str()) {
-        let reason = "because only account 000000000000 may run Flink applications";
-        return context.deny(&context.action(), "*", reason);
-    }
-    context.authorize(&context.action(), &Target::any(), &Keys::default())
 }
 
 pub(crate) async fn runner_heartbeat(
