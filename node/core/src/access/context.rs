@@ -106,6 +106,8 @@ impl Requester {
 pub struct Target {
     /// Its ARN, or `*` for an action that has no resource.
     pub arn: String,
+    /// Where it is. Empty for a global resource, and for `*`.
+    pub region: String,
     /// Its own policy.
     pub policy: Option<Arc<Policy>>,
     /// Its tags.
@@ -117,7 +119,8 @@ impl Target {
     pub fn new(arn: impl Display, policy: &str, tags: &BTreeMap<String, String>) -> Target {
         let arn = arn.to_string();
         let compile = || Arc::new(Policy::stored(&arn, policy, PolicyKind::Resource));
-        Target { policy: (!policy.is_empty()).then(compile), tags: tags.clone(), arn }
+        let region = Arn::parse(&arn).map_or("", |arn| arn.region).to_owned();
+        Target { policy: (!policy.is_empty()).then(compile), tags: tags.clone(), region, arn }
     }
 
     /// A resource without a policy or tags. It need not exist.
@@ -149,13 +152,14 @@ pub(super) fn global_key(
     key: &str,
     who: &Requester,
     target: &Target,
+    region: &str,
     clock: &dyn Clock,
 ) -> Option<String> {
     let origin = &who.origin;
     Some(match key {
         "aws:sourceip" => origin.address?.to_string(),
         "aws:securetransport" => origin.is_secure.to_string(),
-        "aws:requestedregion" => origin.region.clone(),
+        "aws:requestedregion" => region.to_owned(),
         "aws:useragent" => origin.user_agent()?.to_owned(),
         "aws:currenttime" => iso_time(clock),
         "aws:epochtime" => (clock.now().0 / 1000).to_string(),

@@ -95,18 +95,26 @@ impl Access {
     }
 
     /// Evaluates the policies, whatever the mode is. `keys` are the operation's own condition keys.
+    ///
+    /// A request can name a resource outside the region that it is signed for. The policies must
+    /// then allow it in both regions, so that no service lets it evade `aws:RequestedRegion`.
     pub fn decide(&self, who: &Requester, action: &str, target: &Target, keys: &Keys) -> Decision {
-        let context = |key: &str| match context::global_key(key, who, target, &*self.env.clock) {
-            Some(value) => vec![value],
-            None => keys.get(key),
+        let decide_in = |region: &str| {
+            let context = |key: &str| {
+                let global = context::global_key(key, who, target, region, &*self.env.clock);
+                global.map_or_else(|| keys.get(key), |value| vec![value])
+            };
+            let request = api_policy_engine::Request {
+                action,
+                resource: &target.arn,
+                resource_policy: target.policy.as_deref(),
+                context: &context,
+            };
+            api_policy_engine::evaluate(&who.identity, &request)
         };
-        let request = api_policy_engine::Request {
-            action,
-            resource: &target.arn,
-            resource_policy: target.policy.as_deref(),
-            context: &context,
-        };
-        api_policy_engine::evaluate(&who.identity, &request)
+        let decision = decide_in(&who.origin.region);
+        let is_elsewhere = !target.region.is_empty() && target.region != who.origin.region;
+        if is_elsewhere && decision.is_allowed() { decide_in(&target.region) } else { decision }
     }
 
     /// Checks a permission, and records a denial.

@@ -62,7 +62,7 @@ impl Resource for Key {
         let materials = (0..).map_while(|n| Material::parse(attributes.get(&Material::name(n))?));
         Key {
             place,
-            target: Arc::new(Target { arn, policy, tags: record.tags.clone() }),
+            target: Arc::new(Target { policy, ..Target::new(arn, "", &record.tags) }),
             status: Status::of(record),
             is_managed: attributes.contains_key(MANAGED_FOR),
             materials: materials.collect(),

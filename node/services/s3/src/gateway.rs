@@ -143,11 +143,15 @@ impl Gateway {
         input: &Input,
         content: &mut Content<'_>,
     ) -> Result<Bucket, ApiError> {
+        let region = match &*content {
+            Content::NewBucket(Some(region), _) => region.to_string(),
+            _ => request.call.caller.region.to_string(),
+        };
         let bucket = match input.operation {
             Operation::ListBuckets | Operation::CreateBucket => Bucket {
                 name: input.bucket.clone(),
                 owner: request.call.caller.account.to_string(),
-                region: request.call.caller.region.to_string(),
+                region,
                 record: None,
             },
             _ => self.bucket(request, &input.bucket, "x-amz-expected-bucket-owner").await?,

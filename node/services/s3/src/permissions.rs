@@ -119,5 +119,6 @@ fn target(bucket: &Bucket, key: &str) -> Target {
         (_, "") => bucket.arn(),
         (_, key) => format!("{}/{key}", bucket.arn()),
     };
-    Target::new(arn, "", &bucket.tags())
+    // A bucket's ARN names no region.
+    Target { region: bucket.region.clone(), ..Target::new(arn, "", &bucket.tags()) }
 }

@@ -11,7 +11,7 @@ use api_s3::{Operation, errors};
 use api_wire::error::ApiError;
 use api_wire::protocol::Body;
 use api_wire::tags::{self, Tags};
-use api_wire::types::{AccountId, Region};
+use api_wire::types::AccountId;
 use http::{Response, StatusCode};
 use node_core::service::Taggable;
 use node_core::service::client::unexpected_reply;
@@ -23,12 +23,8 @@ use serde_json::json;
 use super::{Context, Reply, empty, listing};
 use crate::bucket::{self, Bucket};
 
-pub(super) async fn create_bucket(cx: &Context<'_>, region: Option<Region>, tags: Tags) -> Reply {
-    let name = &cx.bucket.name;
-    let wanted = Bucket {
-        region: region.as_ref().unwrap_or(&cx.request.call.caller.region).to_string(),
-        ..cx.bucket.clone()
-    };
+pub(super) async fn create_bucket(cx: &Context<'_>, tags: Tags) -> Reply {
+    let (wanted, name) = (&cx.bucket, &cx.bucket.name);
     let existing = found(cx.objects.bucket(name).await)?;
     if existing.as_ref().is_some_and(|bucket| bucket.owner != wanted.owner) {
         return Err(bucket::name_taken());

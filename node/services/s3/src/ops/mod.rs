@@ -36,7 +36,7 @@ pub(crate) struct Context<'a> {
     pub(crate) request: &'a Request<'a>,
     pub(crate) objects: &'a Objects,
     pub(crate) input: &'a Input,
-    /// For `CreateBucket` and `ListBuckets`, it has the caller's account and region.
+    /// For `CreateBucket` and `ListBuckets`, it has the caller's account and the requested region.
     pub(crate) bucket: Bucket,
 }
 
@@ -102,9 +102,7 @@ pub(crate) async fn execute(cx: &Context<'_>, content: Content<'_>) -> Reply {
     let tags = content.tags();
     match (cx.input.operation, content) {
         (ListBuckets, _) => buckets::list_buckets(cx).await,
-        (CreateBucket, Content::NewBucket(region, _)) => {
-            buckets::create_bucket(cx, region, tags).await
-        }
+        (CreateBucket, _) => buckets::create_bucket(cx, tags).await,
         (HeadBucket, _) => buckets::head_bucket(cx).await,
         (DeleteBucket, _) => buckets::delete_bucket(cx).await,
         (GetBucketLocation, _) => Ok(buckets::get_bucket_location(cx)),
@@ -143,7 +141,7 @@ pub(crate) async fn execute(cx: &Context<'_>, content: Content<'_>) -> Reply {
         | (CreateMultipartUpload | UploadPartCopy | AbortMultipartUpload, _)
         | (ListParts | ListMultipartUploads, _) => cx.forward().await,
         // The content follows from the operation.
-        (CreateBucket | PutObject | UploadPart | PostObject, _)
+        (PutObject | UploadPart | PostObject, _)
         | (DeleteObjects | CompleteMultipartUpload | PutBucketNotificationConfiguration, _) => {
             Err(error::internal_failure())
         }
