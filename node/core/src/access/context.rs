@@ -33,6 +33,9 @@ pub(crate) struct Origin {
     pub(crate) is_secure: bool,
     pub(crate) region: String,
     pub(crate) user_agent: Option<HeaderValue>,
+    /// The body's SHA-256 in hexadecimal, if the access key is known and the body is not streamed.
+    /// The signature needs it first, and then the idempotency key takes it.
+    pub(crate) body_hash: String,
 }
 
 impl Origin {
@@ -53,6 +56,7 @@ impl Origin {
             is_secure: scheme == Some(Scheme::Https),
             region: region.to_owned(),
             user_agent: head.headers.get(http::header::USER_AGENT).cloned(),
+            body_hash: String::new(),
         }
     }
 

@@ -60,11 +60,15 @@ impl Services {
             let account = requester.account().and_then(AccountId::parse);
             call.caller.account = account.ok_or_else(error::internal_failure)?;
             requester.kind = credentials.kind;
+            if let Proof::Body(body) = proof {
+                requester.origin.body_hash = payload_hash(body);
+            }
         }
         if access.mode() == Mode::Off {
             return Ok((requester, Checks::Skipped));
         }
-        let Err(failure) = self.verify(&lookup, call, head, proof) else {
+        let body_hash = &requester.origin.body_hash;
+        let Err(failure) = self.verify(&lookup, call, head, proof, body_hash) else {
             return Ok((requester, Checks::Final));
         };
         let anonymous = requester.with_identity(Identity::new(Principal::Anonymous));
@@ -107,6 +111,7 @@ impl Services {
         call: &Call,
         head: &Parts,
         proof: Proof<'_>,
+        body_hash: &str,
     ) -> Result<(), AuthError> {
         let now = self.backend.env.clock.now();
         let secret = || {
@@ -116,16 +121,16 @@ impl Services {
             }
             Ok(credentials.secret.as_str())
         };
-        let body = match proof {
-            Proof::Body(body) => body,
+        match proof {
+            Proof::Body(_) => {}
             Proof::Custom(_) if call.caller.access_key.is_none() => {
                 return Err(AuthError::Unsigned);
             }
             Proof::Custom(verify) => return verify(secret()?, now.0),
-        };
+        }
         let signed = SignedRequest::parse(head.into())?;
         lookup.with_signing_key(secret()?, signed.scope(), |key| {
-            signed.verify(call.framing.service, key, &payload_hash(body), now.0)
+            signed.verify(call.framing.service, key, body_hash, now.0)
         })
     }
 

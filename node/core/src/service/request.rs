@@ -8,12 +8,13 @@ use api_wire::error::ApiError;
 use api_wire::protocol::{self, Input, OperationSpec};
 use api_wire::types::MessageId;
 use bytes::Bytes;
+use http::header::AUTHORIZATION;
 use http::request::Parts;
 use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::env::Env;
 
 use super::{Backend, Checks, ManagementCall, Service, Services};
-use crate::access::{Mode, Requester};
+use crate::access::{Mode, Principal, Requester};
 use crate::admission::bodies::Share;
 
 /// A receive with a larger body keeps its share of the body budget while it waits.
@@ -67,16 +68,39 @@ impl Request<'_> {
         self.backend.addresses.endpoint(self.head)
     }
 
-    /// Hashes the idempotency key with the caller's account. Otherwise a client could choose the
-    /// key of another account's call, or of a worker's command, and so suppress it. Unknown access
-    /// keys keep the plain form, because their callers can claim any account.
+    /// Hashes the idempotency key with its caller. Otherwise a client could choose the
+    /// key of another call, or of a worker's command, and so suppress it or get its answer. Unknown
+    /// access keys keep the plain form, because their callers can claim any account.
+    ///
+    /// A known access key binds it to the principal, the URL and the body. Other callers have at
+    /// most an account.
     pub(crate) fn bind_invocation(&mut self) {
-        if self.requester.has_known_key || self.backend.access.mode() == Mode::Enforce {
-            let mut digest = ring::digest::Context::new(&ring::digest::SHA256);
-            digest.update(&self.invocation);
-            digest.update(self.requester.account().unwrap_or_default().as_bytes());
-            self.invocation = Bytes::copy_from_slice(&digest.finish().as_ref()[..16]);
+        if !self.requester.has_known_key && self.backend.access.mode() != Mode::Enforce {
+            return;
         }
+        let body_hash = std::mem::take(&mut self.requester.origin.body_hash);
+        let mut digest = ring::digest::Context::new(&ring::digest::SHA256);
+        digest.update(&self.invocation);
+        if self.requester.has_known_key {
+            let principal = match &self.requester.identity.principal {
+                // An SDK may retry with refreshed credentials, whose session has another name.
+                Principal::RoleSession { role_id: id, .. } | Principal::User { id, .. } => {
+                    id.as_str()
+                }
+                other => other.arn(),
+            };
+            let Parts { uri, headers, .. } = self.head;
+            // The query of a presigned URL changes with each signature.
+            let query = uri.query().filter(|_| headers.contains_key(AUTHORIZATION));
+            let operation = self.call.operation.0.name;
+            for part in [principal, operation, uri.path(), query.unwrap_or_default(), &body_hash] {
+                digest.update(part.as_bytes());
+                digest.update(b" ");
+            }
+        } else {
+            digest.update(self.requester.account().unwrap_or_default().as_bytes());
+        }
+        self.invocation = Bytes::copy_from_slice(&digest.finish().as_ref()[..16]);
     }
 
     /// The idempotency key for one of the call's commands to the catalog, bound to the operation
