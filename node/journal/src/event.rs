@@ -32,6 +32,8 @@ pub enum Kind {
     Admin,
     /// A client called an AWS operation that changes a resource or its settings.
     Api,
+    /// Such a call was not signed. A token or a resource's policy allowed it.
+    Unsigned,
     /// A request was denied, or would be if access were enforced.
     Denied,
     /// The journal dropped events or was replaced.
@@ -40,7 +42,7 @@ pub enum Kind {
 
 impl Kind {
     /// Every kind, in the order of declaration.
-    pub const ALL: [Kind; 10] = [
+    pub const ALL: [Kind; 11] = [
         Kind::Node,
         Kind::Leader,
         Kind::Move,
@@ -49,6 +51,7 @@ impl Kind {
         Kind::Worker,
         Kind::Admin,
         Kind::Api,
+        Kind::Unsigned,
         Kind::Denied,
         Kind::Journal,
     ];
@@ -64,6 +67,7 @@ impl Kind {
             Kind::Worker => "worker",
             Kind::Admin => "admin",
             Kind::Api => "api",
+            Kind::Unsigned => "unsigned",
             Kind::Denied => "denied",
             Kind::Journal => "journal",
         }

@@ -3,12 +3,14 @@
 //! An event holds nothing of a request's input except the resource's ARN, so it has no secrets.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
 use api_wire::signature::AuthError;
 use node_journal::{Event, Journal, Kind};
 use parking_lot::Mutex;
-use raft::env::Env;
+use raft::env::{Env, RateLimiter};
 use serde_json::{Value, json};
+use tokio::time::Instant;
 
 use super::context::iso_time;
 use super::{AccessConfig, AuditLog, Mode, Principal, Requester};
@@ -17,6 +19,10 @@ use crate::metrics::{ACCESS_DENIED, AUDIT_DROPPED, Page};
 /// Anyone can cause denials. So in each second only this many different ones are recorded for each
 /// reason. The metric counts them all.
 const DENIALS_PER_SECOND: usize = 50;
+/// Anonymous callers get one record in this time for their denials, and one for their calls.
+const ANONYMOUS_INTERVAL: Duration = Duration::from_millis(100);
+/// After a quiet time they get this many of each at once.
+const ANONYMOUS_BURST: u32 = 500;
 /// Strings that clients choose are cut to this many characters.
 const CHARS_MAX: usize = 1_024;
 
@@ -72,6 +78,28 @@ pub(crate) struct AuditTrail {
     journal: Journal,
     log: Option<AuditLog>,
     denials: Mutex<Denials>,
+    /// Denials have their own budget, so that callers without a token cannot hide those with one.
+    anonymous_calls: Mutex<AnonymousBudget>,
+}
+
+#[derive(Default)]
+struct AnonymousBudget {
+    limiter: RateLimiter,
+    dropped: u64,
+}
+
+impl AnonymousBudget {
+    /// Returns whether there is room for one more record.
+    fn take(&mut self) -> bool {
+        let now = Instant::now();
+        let has_room = self.limiter.backlog(now) < ANONYMOUS_INTERVAL * ANONYMOUS_BURST;
+        if has_room {
+            self.limiter.charge(now, ANONYMOUS_INTERVAL);
+        } else {
+            self.dropped += 1;
+        }
+        has_room
+    }
 }
 
 #[derive(Default)]
@@ -79,7 +107,9 @@ struct Denials {
     counts: BTreeMap<(String, Reason), u64>,
     /// The second of uptime that `recorded` is about.
     second: u64,
-    recorded: BTreeMap<Reason, BTreeSet<[String; 3]>>,
+    /// By reason, and by whether the caller is anonymous.
+    recorded: BTreeMap<(Reason, bool), BTreeSet<[String; 3]>>,
+    anonymous: AnonymousBudget,
 }
 
 impl AuditTrail {
@@ -90,12 +120,18 @@ impl AuditTrail {
             journal,
             log: config.audit_log.clone(),
             denials: Mutex::default(),
+            anonymous_calls: Mutex::default(),
         }
     }
 
     /// Records a management call, with its error's name if it failed.
     pub(crate) fn called(&self, event: &AuditEvent<'_>, error: Option<&str>) {
-        self.journal.record(Kind::Api, |entry| {
+        if event.is_anonymous() && !self.anonymous_calls.lock().take() {
+            return;
+        }
+        // The journal bounds each kind, so anonymous calls cannot displace the others.
+        let kind = if event.is_anonymous() { Kind::Unsigned } else { Kind::Api };
+        self.journal.record(kind, |entry| {
             event
                 .describe(entry)
                 .with("account", event.requester.account().unwrap_or("none"))
@@ -146,10 +182,11 @@ impl AuditTrail {
         if std::mem::replace(&mut denials.second, second) != second {
             denials.recorded.clear();
         }
-        let recorded = denials.recorded.entry(reason).or_default();
+        let recorded = denials.recorded.entry((reason, event.is_anonymous())).or_default();
         let what = [event.access_key_id.unwrap_or_default(), event.operation, event.resource];
         recorded.len() < DENIALS_PER_SECOND
             && recorded.insert(what.map(|part| cut(part).to_owned()))
+            && (!event.is_anonymous() || denials.anonymous.take())
     }
 
     /// Shows all counters from the start, so that an alert sees their first increase.
@@ -161,7 +198,9 @@ impl AuditTrail {
                 page.counter(&ACCESS_DENIED, [service.into(), reason.name().into()], count);
             }
         }
-        page.counter(&AUDIT_DROPPED, [], self.log.as_ref().map_or(0, AuditLog::dropped));
+        let over_budget = self.anonymous_calls.lock().dropped;
+        let dropped = self.log.as_ref().map_or(0, |log| log.dropped() + over_budget);
+        page.counter(&AUDIT_DROPPED, [], dropped);
     }
 
     fn cloud_trail(&self, event: &AuditEvent<'_>) -> Value {
@@ -189,6 +228,12 @@ impl AuditTrail {
 }
 
 impl AuditEvent<'_> {
+    /// Whether the caller has proved no access key. A provider's token is none.
+    fn is_anonymous(&self) -> bool {
+        let principal = &self.requester.identity.principal;
+        matches!(principal, Principal::Anonymous | Principal::Federated { .. })
+    }
+
     fn describe(&self, entry: Event) -> Event {
         let address = self.requester.origin.address;
         entry

@@ -9,6 +9,7 @@ use std::str::FromStr;
 use std::sync::Arc;
 
 pub use api_policy_engine::{Decision, Identity, Keys, Policy, PolicyKind, Principal};
+use http::request::Parts;
 use ipnet::IpNet;
 use node_journal::Journal;
 use raft::env::Env;
@@ -155,6 +156,29 @@ impl Access {
         let decision = (self.mode != Mode::Off).then(|| self.decide(who, action, target, keys))?;
         (!decision.is_allowed())
             .then(|| Denied::new(who, action, &target.arn, &decision.reason(action)))
+    }
+
+    /// Records the denial of a request that is no API call, and whose URL has no valid token.
+    pub fn record_invalid_token(&self, service: &str, operation: &str, head: &Parts) {
+        if self.mode != Mode::Enforce {
+            return;
+        }
+        let requester = &Requester {
+            identity: Arc::new(Identity::new(Principal::Anonymous)),
+            kind: CredentialsKind::LongTerm,
+            has_known_key: false,
+            origin: Origin::of(head, "", &self.trusted_proxies),
+        };
+        let event = AuditEvent {
+            service,
+            operation,
+            requester,
+            access_key_id: None,
+            request_id: None,
+            resource: "",
+        };
+        let message = "The token in the URL is invalid or has expired.";
+        self.trail.denied(&event, Reason::Signature, "AccessDenied", message);
     }
 
     /// Fails with `error` if the mode is [`Mode::Enforce`].

@@ -41,7 +41,7 @@ crate::declare_metrics! {
     ACCESS_DENIED: Counter One ["service", "reason"] "millrace_access_denied_total"
         "Requests and deliveries that were denied, or that audit mode would deny. The reason is unsigned, unknown_key, signature, expired or policy.";
     AUDIT_DROPPED: Counter One [] "millrace_audit_log_dropped_total"
-        "Lines that are missing from the audit log, because writing it failed or was too slow.";
+        "Lines that are missing from the audit log, because writing it failed or was too slow, or because unsigned calls exceeded their rate.";
     WORKER_PANICS: Counter One ["worker"] "millrace_worker_panics_total"
         "Panics of background workers, by worker. Each pauses that worker for one group, for up to a minute. The node keeps running.";
 }

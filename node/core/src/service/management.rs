@@ -79,7 +79,7 @@ impl Request<'_> {
 
 impl Drop for ManagementCall {
     fn drop(&mut self) {
-        // Failures of unsigned calls are left out, or anyone could flood the trail.
+        // A failed unsigned call may have had no token, so it must not use up the budget of others.
         if self.error.is_some() && (*self.is_denied.get_mut() || self.requester.account().is_none())
         {
             return;

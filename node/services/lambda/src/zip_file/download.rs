@@ -46,6 +46,9 @@ pub(crate) fn route<'a>(
     let path = head.uri.path().strip_prefix(PATH).filter(|_| head.method == Method::GET)?;
     Some(Box::pin(async move {
         download(backend, slots, path).await.unwrap_or_else(|status| {
+            if status == StatusCode::FORBIDDEN {
+                backend.access.record_invalid_token("lambda", "DownloadFunctionCode", head);
+            }
             let mut response = Response::default();
             *response.status_mut() = status;
             response
@@ -62,7 +65,6 @@ async fn download(
     let [account, region, id, expires, signature] = Vec::from_iter(path.split('/'))[..] else {
         return Err(denied);
     };
-    let slot = slots.clone().try_acquire_owned().map_err(|_| unavailable)?;
     let (account, region) = (account.to_owned(), region.to_owned());
     let key = key(&ResourceKey { account, region, ..ResourceKey::default() }, id);
     let zip = backend.catalog.resource::<CodeFile<Function>>(&key, backend.limits.timeout).await;
@@ -71,6 +73,7 @@ async fn download(
     if !is_valid(&secret(&zip).ok_or(denied)?, expires, signature, now.0) {
         return Err(denied);
     }
+    let slot = slots.clone().try_acquire_owned().map_err(|_| unavailable)?;
     let backend = backend.clone();
     let pieces = stream::iter((0..zip.bytes).step_by(PIECE_BYTES as usize)).then(move |offset| {
         let (backend, key, _held) = (backend.clone(), key.clone(), &slot);

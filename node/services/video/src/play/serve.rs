@@ -16,7 +16,7 @@ use node_media::tracks::Track;
 use ring::hmac;
 
 use super::media::{self, Content, Media};
-use super::session::{Discontinuities, KEY_PURPOSE, Session, invalid_token};
+use super::session::{Discontinuities, FORBIDDEN, KEY_PURPOSE, Session, invalid_token};
 use super::{dash, hls, take, unplayable};
 use crate::metrics::VIDEO;
 use crate::store::{Fragment, Select, Store, parse_number};
@@ -50,6 +50,10 @@ impl File {
         })
     }
 
+    fn operation(self) -> &'static str {
+        self.row().0.trim_end_matches(".Requests")
+    }
+
     /// Its metric in CloudWatch, and its content type.
     fn row(self) -> (&'static str, &'static str) {
         match self {
@@ -72,11 +76,17 @@ pub(crate) fn claims(head: &Parts) -> bool {
 }
 
 pub(crate) async fn serve(video: &Video, arrival: &Arrival<'_>) -> Response<Body> {
+    let answered = answer(video, arrival).await;
+    if answered.as_ref().is_err_and(|error| error.is(&FORBIDDEN)) {
+        let (access, head) = (&arrival.backend().access, arrival.head);
+        let operation = File::of(head).map_or("", File::operation);
+        access.record_invalid_token(api_video::SERVICE.signing_name, operation, head);
+    }
     let response = Response::builder()
         .header("x-amzn-requestid", arrival.request_id)
         .header(ACCESS_CONTROL_ALLOW_ORIGIN, "*")
         .header(CACHE_CONTROL, "no-store");
-    let response = match answer(video, arrival).await {
+    let response = match answered {
         Ok((content_type, content)) => response
             .header(CONTENT_TYPE, content_type)
             .header(CONTENT_LENGTH, content.bytes)
@@ -105,7 +115,7 @@ async fn answer(video: &Video, arrival: &Arrival<'_>) -> Result<(&'static str, C
     let (backend, uri) = (arrival.backend(), &arrival.head.uri);
     let file = File::of(arrival.head).ok_or_else(internal_failure)?;
     let (metric, content_type) = file.row();
-    arrival.name(metric.trim_end_matches(".Requests"));
+    arrival.name(file.operation());
     let query = Query(uri.query().unwrap_or_default());
     let token = query.text("SessionToken").ok_or_else(invalid_token)?;
     let now_ms = backend.env.clock.stamp().ok_or_else(service_unavailable)?.0;

@@ -16,7 +16,7 @@ use crate::store::{Fragment, Select, Store};
 pub(super) const KEY_PURPOSE: &str = "video streaming sessions";
 /// How long after its start a fragment is still expected. AWS uses it for `LIVE`.
 pub(super) const LATE_MS_MAX: u64 = 30_000;
-static FORBIDDEN: ErrorSpec = ErrorSpec::sender("NotAuthorizedException").status(403);
+pub(super) static FORBIDDEN: ErrorSpec = ErrorSpec::sender("NotAuthorizedException").status(403);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
 pub(super) enum Mode {
