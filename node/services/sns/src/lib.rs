@@ -23,6 +23,7 @@ use raft::machine::Machine;
 pub mod config;
 pub mod inbox;
 mod inspect;
+mod links;
 mod meters;
 mod metrics;
 mod ops;

@@ -8,6 +8,7 @@ use std::time::Duration;
 use api_sns::endpoint::Protocol;
 use api_sns::platform::*;
 use api_sns::sms::*;
+use api_sns::subscription_arn::SubscriptionRef;
 use api_sns::topic_arn::TopicRef;
 use api_sns::*;
 use api_wire::arn::Arn;
@@ -25,6 +26,7 @@ use raft::command::topic::Subscription;
 use raft::types::GroupId;
 
 use crate::Sns;
+use crate::links::LinkKey;
 
 /// The service principal of SNS.
 pub(crate) const PRINCIPAL: &str = "sns.amazonaws.com";
@@ -44,8 +46,10 @@ node_core::permissions! { Sns, |context, input|
     untag_resource::Input => own_action(context, input, &tag_keys(&input.tag_keys));
     subscribe::Input => new_subscription(context, input);
     confirm_subscription::Input => on_subscription(context, &input.topic);
-    unsubscribe::Input, set_subscription_attributes::Input
-        => on_subscription(context, &input.subscription.topic);
+    unsubscribe::Input, set_subscription_attributes::Input => match context.requester.account() {
+        Some(_) => on_subscription(context, &input.subscription.topic),
+        None => on_link(context, &input.subscription),
+    };
 
     add_permission::Input, remove_permission::Input, put_data_protection_policy::Input,
     delete_topic::Input, list_tags_for_resource::Input,
@@ -155,18 +159,28 @@ fn on_subscription(request: &Request<'_>, topic: &TopicRef) -> Checked {
     }
 }
 
-/// Only the accounts of a subscription and of its topic may use it. An unsigned caller may follow
-/// the unsubscribe link of an endpoint that had to confirm.
+/// An unsigned caller may follow the unsubscribe link of an endpoint that had to confirm. Only such
+/// subscriptions have a signed id.
+fn on_link(request: &Request<'_>, subscription: &SubscriptionRef) -> Checked {
+    let key = LinkKey::find(&request.backend.catalog, &subscription.topic);
+    if key.is_some_and(|key| key.has_issued(subscription.id.0)) {
+        return Ok(());
+    }
+    let reason = "because the subscription has no link for unsigned callers";
+    request.deny(&action(request), &subscription.topic.to_string(), reason)
+}
+
+/// Only the accounts of a subscription and of its topic may use it. An unsigned caller has already
+/// passed [`on_link`].
 pub(crate) fn check_owner(
     request: &Request<'_>,
     topic: &TopicRef,
     subscription: &Subscription,
 ) -> Checked {
-    let is_allowed = match request.requester.account() {
-        Some(account) => account == subscription.owner || account == topic.account.as_str(),
-        None => Protocol::named(&subscription.protocol)
-            .is_some_and(|protocol| protocol.needs_confirmation()),
-    };
+    let is_allowed = request
+        .requester
+        .account()
+        .is_none_or(|account| account == subscription.owner || account == topic.account.as_str());
     let reason = "because the subscription belongs to another account";
     match is_allowed {
         true => Ok(()),

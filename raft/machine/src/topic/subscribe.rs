@@ -57,11 +57,16 @@ impl Topic {
         }
         self.subscriptions.last += 1;
         let number = self.subscriptions.last;
-        // Its id must not be that of a message of the same batch.
-        let id = message_id(!context.seed, context.now, number);
+        // The command has an id only if the node had to sign it.
+        let id = if wanted.id.is_empty() {
+            // It must not be that of a message of the same batch.
+            Bytes::copy_from_slice(&message_id(!context.seed, context.now, number))
+        } else {
+            wanted.id.clone()
+        };
         let subscription = Subscription {
             number,
-            id: Bytes::copy_from_slice(&id),
+            id,
             after: match planted(Bug::SubscribedTooEarly) {
                 true => 0,
                 false => self.log.last(),

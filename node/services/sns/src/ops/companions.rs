@@ -6,6 +6,7 @@ use api_wire::error;
 use node_core::routing::catalog::{Resource, View};
 use node_core::service::create::create_once_free;
 use node_core::service::fresh_invocation;
+use node_core::service::update::Attributes;
 use raft::command::catalog::{CreateResource, ResourceKey};
 
 use super::{Context, Result};
@@ -15,11 +16,21 @@ pub(super) async fn find_or_make<R: Resource>(
     context: &Context<'_>,
     key: &ResourceKey,
 ) -> Result<Arc<View<R>>> {
+    find_or_make_with(context, key, Attributes::new()).await
+}
+
+/// Like [`find_or_make`]. A new resource gets these attributes, and an existing one keeps its own.
+pub(super) async fn find_or_make_with<R: Resource>(
+    context: &Context<'_>,
+    key: &ResourceKey,
+    complete: Attributes,
+) -> Result<Arc<View<R>>> {
     if let Some(known) = context.resource::<R>(key).await? {
         return Ok(known);
     }
     let create = CreateResource {
         key: Some(key.clone()),
+        complete,
         partitions: 1,
         replicas: context.backend.partitions.replicas,
         ..CreateResource::default()

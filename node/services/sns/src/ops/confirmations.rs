@@ -7,39 +7,21 @@ use api_sns::delivery_policy::EffectivePolicy;
 use api_sns::errors;
 use api_sns::subscription_arn::SubscriptionId;
 use api_sns::topic_arn::TopicRef;
-use api_wire::error;
 use node_core::service::fresh_invocation;
 use prost::Message;
 use raft::command::queue::{
     Accept, Incoming, QueueCommand, QueueOp, QueueReply, origin_of_subscription,
 };
 use raft::command::topic::{DeliveryFields, DeliveryKind, Subscription};
-use raft::types::GroupId;
-use ring::rand::{SecureRandom, SystemRandom};
 
 use super::{Context, Result, unexpected_reply};
-use crate::view::{Deliveries, Topic, TopicView, TopicViewExt, deliveries_key, topic_of};
+use crate::links::LinkKey;
+use crate::view::{Deliveries, Topic, TopicView, TopicViewExt, deliveries_key};
 
-/// AWS's tokens have about the same length.
-const TOKEN_BYTES: usize = 64;
-/// The digits before the secret, which name the topic's group.
-const GROUP_DIGITS: usize = 16;
-
-/// A token for a subscription of `topic`, in hexadecimal digits: the topic's group, then a secret
-/// that only the endpoint learns.
-pub(super) fn new_token(topic: &TopicView) -> Result<String> {
-    let mut token = [0; TOKEN_BYTES];
-    let filled = SystemRandom::new().fill(&mut token);
-    filled.map_err(|_| error::internal_failure())?;
-    let secret = hex::encode(token);
-    Ok(format!("{:0GROUP_DIGITS$x}{secret}", topic.log().group.0))
-}
-
-/// The topic that issued a token, if this node knows it.
-pub(super) fn topic_of_token(context: &Context<'_>, token: &str) -> Option<TopicRef> {
-    let group = GroupId(u64::from_str_radix(token.get(..GROUP_DIGITS)?, 16).ok()?);
-    let key = context.backend.catalog.read(|catalog| catalog.group(group)?.resource.clone())?;
-    topic_of(&key)
+/// The key for the links of a topic that has had a subscription with a confirmation.
+pub(super) async fn link_key(context: &Context<'_>, topic: &TopicRef) -> Result<LinkKey> {
+    let deliveries = context.resource::<Deliveries<Topic>>(&deliveries_key(topic)).await?;
+    Ok(LinkKey::of(&deliveries.ok_or_else(errors::topic_does_not_exist)?.record))
 }
 
 /// Sends a confirmation to a subscription's endpoint, which can confirm with `token`.

@@ -6,6 +6,7 @@ use api_sns::endpoint::{Endpoint, Protocol};
 use api_sns::platform::EndpointRef;
 use api_sns::subscription_attributes::{CREATED_FUNCTION, SubscriptionSettings};
 use api_sns::{confirm_subscription, errors, subscribe, unsubscribe};
+use bytes::Bytes;
 use node_core::service::functions::Location;
 use node_core::service::update::Attributes;
 use raft::command::topic::{
@@ -13,15 +14,17 @@ use raft::command::topic::{
     Unsubscribe,
 };
 
-use super::companions::find_or_make;
-use super::confirmations::{self, topic_of_token};
+use super::companions::find_or_make_with;
+use super::confirmations::{self, link_key};
 use super::platform::find_device;
 use super::subscription_attributes::replay;
 use super::{
     Context, Result, ask_topic, find_subscription, find_topic, subscription_ref, unexpected_reply,
 };
+use crate::links::{LinkKey, issuer_of};
 use crate::view::{
-    Deliveries, PlatformApplication, Topic, application_key, deliveries_key, topic_key,
+    Deliveries, PlatformApplication, Topic, TopicView, TopicViewExt, application_key,
+    deliveries_key, topic_key,
 };
 
 /// How long a call waits for the signing key. Generating it usually takes less than a second.
@@ -35,24 +38,8 @@ pub(super) async fn subscribe(
 ) -> Result<subscribe::Output> {
     let topic = find_topic(context, &input.topic).await?;
     input.check_with(&topic.settings)?;
-    let protocol = input.endpoint.protocol;
     check_endpoint(context, &input.endpoint).await?;
-    let attributes = stored_attributes(context, &input).await?;
-    let signing = &context.service.signing;
-    if !matches!(protocol, Protocol::Sqs | Protocol::Firehose) {
-        find_or_make::<Deliveries<Topic>>(context, &deliveries_key(&input.topic)).await?;
-    } else if protocol == Protocol::Sqs
-        && signing.for_queues(&topic.settings).is_some()
-        && !SubscriptionSettings::of(&input.attributes).raw
-    {
-        // Prepare the key now, so that the first message need not wait for it or for the catalog.
-        // The subscription succeeds even without a key.
-        signing.has_key(KEY_TIMEOUT).await;
-    }
-    let token = match protocol.needs_confirmation() {
-        true => confirmations::new_token(&topic)?,
-        false => String::new(),
-    };
+    let wanted = prepare(context, &input, &topic).await?;
     let quotas = &context.backend.limits.quotas;
     let quota = match topic.settings.fifo {
         true => quotas.fifo_subscriptions,
@@ -61,15 +48,7 @@ pub(super) async fn subscribe(
     let subscribe = Subscribe {
         // A topic counts subscriptions in a `u32` anyway.
         quota: u32::try_from(quota).ok(),
-        subscription: Some(Subscription {
-            protocol: protocol.to_string(),
-            endpoint: input.endpoint.address,
-            owner: context.call.caller.account.to_string(),
-            principal: context.requester.identity.principal.arn().to_owned(),
-            attributes,
-            token,
-            ..Subscription::default()
-        }),
+        subscription: Some(wanted),
         replay: SubscriptionSettings::of(&input.attributes).replay.map(replay),
         given: input.attributes,
     };
@@ -93,6 +72,42 @@ pub(super) async fn subscribe(
     }
     let arn = subscription_ref(&input.topic, &subscription)?;
     Ok(subscribe::Output::new(&arn, subscription.is_pending(), input.return_arn))
+}
+
+/// Creates what a subscription's deliveries need, and returns the subscription to store.
+async fn prepare(
+    context: &Context<'_>,
+    input: &subscribe::Input,
+    topic: &TopicView,
+) -> Result<Subscription> {
+    let (protocol, env) = (input.endpoint.protocol, &context.backend.env);
+    let needs_confirmation = protocol.needs_confirmation();
+    let mut subscription = Subscription {
+        protocol: protocol.to_string(),
+        endpoint: input.endpoint.address.clone(),
+        owner: context.call.caller.account.to_string(),
+        principal: context.requester.identity.principal.arn().to_owned(),
+        attributes: stored_attributes(context, input).await?,
+        ..Subscription::default()
+    };
+    let signing = &context.service.signing;
+    if !matches!(protocol, Protocol::Sqs | Protocol::Firehose) {
+        let (key, attributes) = (deliveries_key(&input.topic), LinkKey::new_attributes(env));
+        find_or_make_with::<Deliveries<Topic>>(context, &key, attributes).await?;
+    } else if protocol == Protocol::Sqs
+        && signing.for_queues(&topic.settings).is_some()
+        && !SubscriptionSettings::of(&input.attributes).raw
+    {
+        // Prepare the key now, so that the first message need not wait for it or for the catalog.
+        // The subscription succeeds even without a key.
+        signing.has_key(KEY_TIMEOUT).await;
+    }
+    if needs_confirmation {
+        let key = link_key(context, &input.topic).await?;
+        subscription.id = Bytes::copy_from_slice(&key.new_id(env));
+        subscription.token = key.new_token(topic.log().group)?;
+    }
+    Ok(subscription)
 }
 
 /// Checks that messages can reach an endpoint. A queue need not exist yet.
@@ -119,17 +134,23 @@ pub(super) async fn confirm_subscription(
     context: &Context<'_>,
     input: confirm_subscription::Input,
 ) -> Result<confirm_subscription::Output> {
-    let mut named = topic_of_token(context, &input.token);
-    if named.is_none() && context.catch_up().await.is_ok() {
-        named = topic_of_token(context, &input.token);
+    let unknown = || {
+        // This only records the denial. The caller gets AWS's error.
+        let (topic, reason) = (input.topic.to_string(), "because its token is invalid");
+        drop(context.deny("SNS:ConfirmSubscription", &topic, reason));
+        errors::unknown_token()
+    };
+    let mut issuer = issuer_of(&context.backend.catalog, &input.token);
+    if issuer.is_none() {
+        context.catch_up().await?;
+        issuer = issuer_of(&context.backend.catalog, &input.token);
     }
-    let named = named.filter(|named| named.region == input.topic.region);
-    let name = named.unwrap_or(input.topic);
+    let name = issuer.filter(|name| name.region == input.topic.region).ok_or_else(unknown)?;
     // AWS reports a missing topic as an unknown token.
     let topic = context.resource(&topic_key(&name)).await?;
-    let topic = topic.ok_or_else(errors::unknown_token)?;
+    let topic = topic.ok_or_else(unknown)?;
     let confirm = Confirm {
-        token: input.token,
+        token: input.token.clone(),
         // AWS: this counts only if the request is signed.
         authenticated: input.authenticate_on_unsubscribe
             && context.call.caller.access_key.is_some(),
@@ -138,7 +159,7 @@ pub(super) async fn confirm_subscription(
         TopicAnswer::Subscription(subscription) => Ok(confirm_subscription::Output {
             subscription_arn: subscription_ref(&name, &subscription)?,
         }),
-        TopicAnswer::Rejected(_) => Err(errors::unknown_token()),
+        TopicAnswer::Rejected(_) => Err(unknown()),
         other => Err(unexpected_reply(&other)),
     }
 }
@@ -162,7 +183,7 @@ pub(super) async fn unsubscribe(
         return Err(errors::unsubscribe_needs_signature());
     }
     let token = match asks_endpoint(context, &subscription) {
-        true => confirmations::new_token(&topic)?,
+        true => link_key(context, &input.subscription.topic).await?.new_token(topic.log().group)?,
         false => String::new(),
     };
     let end = Unsubscribe { id: subscription.id.clone(), token: token.clone() };
