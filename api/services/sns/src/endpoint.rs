@@ -5,6 +5,7 @@ use std::fmt;
 use api_sqs::queue_arn::QueueArn;
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
+use api_wire::types::AccountId;
 
 use super::errors::{self, invalid, invalid_because};
 use super::platform::EndpointRef;
@@ -69,8 +70,8 @@ impl Protocol {
         Protocol::ALL.into_iter().find(|protocol| protocol.as_str() == name)
     }
 
-    /// Whether the owner of an address has to confirm a subscription. The others are resources of
-    /// an account, which have policies for that.
+    /// Whether the owner of an address has to confirm every subscription. For a queue, see
+    /// [`Endpoint::needs_confirmation`].
     pub fn needs_confirmation(self) -> bool {
         use Protocol::{Email, EmailJson, Http, Https};
         matches!(self, Email | EmailJson | Http | Https)
@@ -126,6 +127,12 @@ impl Endpoint {
             return Err(invalid(invalid_because("Endpoint", reason).message()));
         }
         Ok(endpoint)
+    }
+
+    /// Whether its owner has to confirm a subscription that the account `subscriber` makes.
+    pub fn needs_confirmation(&self, subscriber: &AccountId) -> bool {
+        self.protocol.needs_confirmation()
+            || self.queue().is_some_and(|queue| queue.0.account != *subscriber)
     }
 
     /// The queue, if it is one.

@@ -87,7 +87,7 @@ fn new_subscription(request: &Request<'_>, input: &subscribe::Input) -> Checked 
     let (protocol, address) = (input.endpoint.protocol, &input.endpoint.address);
     let keys = endpoint_keys(&protocol.to_string(), address);
     own_action(request, input, &keys)?;
-    check_role(request, &input.attributes)?;
+    check_attributes(request, &input.topic, &input.attributes)?;
     match protocol {
         Protocol::Application => {
             check_endpoint_owner(request, address, Arn::parse(address).map(|arn| arn.account))
@@ -120,10 +120,19 @@ fn check_endpoint_owner(request: &Request<'_>, address: &str, owner: Option<&str
     }
 }
 
-/// Checks that the caller may pass the role that a subscription's new attributes name, if any.
-pub(crate) fn check_role(request: &Request<'_>, attributes: &BTreeMap<String, String>) -> Checked {
-    let role = subscription_attributes::SubscriptionSettings::of(attributes).role;
-    role.map_or(Ok(()), |role| node_identity::pass_role(request, &role, PRINCIPAL))
+/// Checks the role and the dead-letter queue that a subscription's new attributes name, if any.
+pub(crate) fn check_attributes(
+    request: &Request<'_>,
+    topic: &TopicRef,
+    attributes: &BTreeMap<String, String>,
+) -> Checked {
+    let settings = subscription_attributes::SubscriptionSettings::of(attributes);
+    // A dead-letter queue does not confirm, so it must not be a stranger's.
+    if let Some(queue) = settings.dead_letters.filter(|queue| queue.0.account != topic.account) {
+        let arn = queue.0.arn();
+        check_endpoint_owner(request, &arn.to_string(), Some(arn.account))?;
+    }
+    settings.role.map_or(Ok(()), |role| node_identity::pass_role(request, &role, PRINCIPAL))
 }
 
 fn endpoint_keys(protocol: &str, address: &str) -> Keys {
@@ -170,17 +179,19 @@ fn on_link(request: &Request<'_>, subscription: &SubscriptionRef) -> Checked {
     request.deny(&action(request), &subscription.topic.to_string(), reason)
 }
 
-/// Only the accounts of a subscription and of its topic may use it. An unsigned caller has already
-/// passed [`on_link`].
+/// Only the accounts of a subscription, of its topic and of its queue may use it. An unsigned
+/// caller has already passed [`on_link`].
 pub(crate) fn check_owner(
     request: &Request<'_>,
     topic: &TopicRef,
     subscription: &Subscription,
 ) -> Checked {
-    let is_allowed = request
-        .requester
-        .account()
-        .is_none_or(|account| account == subscription.owner || account == topic.account.as_str());
+    let queue = Arn::parse(&subscription.endpoint).filter(|arn| arn.service == "sqs");
+    let is_allowed = request.requester.account().is_none_or(|account| {
+        account == subscription.owner
+            || account == topic.account.as_str()
+            || queue.is_some_and(|queue| queue.account == account)
+    });
     let reason = "because the subscription belongs to another account";
     match is_allowed {
         true => Ok(()),

@@ -240,8 +240,7 @@ pub fn shown(attributes: &Map, described: &SubscriptionInfo) -> Map {
     show("Endpoint", described.endpoint.address.clone());
     show("PendingConfirmation", described.pending.to_string());
     // A subscription that needs no confirmation counts as confirmed by its owner.
-    let authenticated =
-        described.authenticated || !described.endpoint.protocol.needs_confirmation();
+    let authenticated = described.authenticated || !described.endpoint.needs_confirmation(owner);
     show("ConfirmationWasAuthenticated", authenticated.to_string());
     if let Some(is_replaying) = described.is_replaying {
         let status = if is_replaying { "In progress" } else { "Completed" };

@@ -1,22 +1,31 @@
 //! Sends subscription confirmations to endpoints. Like notifications, they pass through the topic's
-//! delivery queue.
+//! delivery queue, unless the endpoint is a queue.
 
 use std::time::Duration;
 
 use api_sns::delivery_policy::EffectivePolicy;
 use api_sns::errors;
+use api_sns::notification::{Confirmation, ConfirmationKind, subscribe_url};
 use api_sns::subscription_arn::SubscriptionId;
 use api_sns::topic_arn::TopicRef;
-use node_core::service::fresh_invocation;
+use api_sqs::queue_url::QueueRef;
+use api_wire::error::service_unavailable;
+use api_wire::timestamp::Timestamp;
+use bytes::Bytes;
+use node_core::service::{fresh_invocation, random_id};
+use node_sqs::view::key_of;
 use prost::Message;
 use raft::command::queue::{
-    Accept, Incoming, QueueCommand, QueueOp, QueueReply, origin_of_subscription,
+    Accept, Attributes, Incoming, QueueCommand, QueueOp, QueueReply, Send, SendEntry,
+    origin_of_subscription,
 };
 use raft::command::topic::{DeliveryFields, DeliveryKind, Subscription};
 
 use super::{Context, Result, unexpected_reply};
 use crate::links::LinkKey;
-use crate::view::{Deliveries, Topic, TopicView, TopicViewExt, deliveries_key};
+use crate::permissions::{PRINCIPAL, admitting_queue};
+use crate::view::{Deliveries, Topic, TopicView, TopicViewExt, deliveries_key, topic_key};
+use crate::workers::queue_key::KeyedQueue;
 
 /// The key for the links of a topic that has had a subscription with a confirmation.
 pub(super) async fn link_key(context: &Context<'_>, topic: &TopicRef) -> Result<LinkKey> {
@@ -70,4 +79,66 @@ pub(super) async fn send(
     let waited = &mut Duration::default();
     let reply: Option<QueueReply> = context.partition_reply(to, command, None, waited).await?;
     reply.map(drop).ok_or_else(errors::topic_does_not_exist)
+}
+
+/// Asks the owner of a queue to confirm. A queue that is missing or denies the topic gets nothing,
+/// and the subscriber does not learn of that.
+pub(super) async fn send_to_queue(
+    context: &Context<'_>,
+    topic: &TopicRef,
+    view: &TopicView,
+    queue: &QueueRef,
+    token: &str,
+) -> Result<()> {
+    let (backend, topics) = (context.backend, &context.service.topics);
+    let (key, arn, timeout) = (key_of(queue), topic.to_string(), backend.limits.timeout);
+    let queue = admitting_queue(&backend.access, &backend.catalog, &key, &arn, timeout).await;
+    let queue = queue.map_err(|_| service_unavailable())?;
+    let queue = KeyedQueue::of(queue, &topic_key(topic), &backend.sealer, topics).await;
+    let Some(queue) = queue.map_err(|_| service_unavailable())? else {
+        return Ok(());
+    };
+    let body = confirmation_body(context, &arn, view, token).await?;
+    let bytes = body.len() as u64;
+    // In a FIFO queue it has a message group of its own, so any partition may hold it.
+    let id =
+        if queue.view.settings.fifo { hex::encode(&context.invocation) } else { String::new() };
+    let attributes = Attributes { sender_id: PRINCIPAL.to_owned(), ..Attributes::default() };
+    let entry = SendEntry {
+        body: queue.stored(body),
+        attributes: attributes.encode_to_vec().into(),
+        delay_ms: queue.view.settings.delay_ms,
+        group: id.clone(),
+        deduplication_id: id,
+    };
+    let (group, send) = (queue.view.partition(0).group, Send { entries: vec![entry] });
+    let internal = backend.internal();
+    let sent = internal.queue_once(group, context.invocation.clone(), QueueOp::Send(send)).await;
+    sent.map_err(|_| service_unavailable())?;
+    node_sqs::meters::sent(&backend.meters, &queue.view, Some(bytes.into()));
+    Ok(())
+}
+
+/// A signed `SubscriptionConfirmation`.
+async fn confirmation_body(
+    context: &Context<'_>,
+    topic_arn: &str,
+    view: &TopicView,
+    token: &str,
+) -> Result<Bytes> {
+    let (backend, signing) = (context.backend, &context.service.signing);
+    let url = subscribe_url(&backend.addresses.own(), topic_arn, token);
+    let confirmation = Confirmation {
+        kind: ConfirmationKind::Subscribe,
+        message_id: random_id(&backend.env),
+        topic_arn,
+        token,
+        subscribe_url: &url,
+        timestamp: Timestamp::from_millis(backend.env.clock.now().0).unwrap_or_default(),
+    };
+    let signature = signing.sign(view.settings.signature_version, confirmation.string_to_sign());
+    let Ok(Ok(signature)) = tokio::time::timeout(backend.limits.timeout, signature).await else {
+        return Err(service_unavailable());
+    };
+    Ok(signature.with_signer(|signer| confirmation.body(signer)))
 }

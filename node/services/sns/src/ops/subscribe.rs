@@ -30,8 +30,8 @@ use crate::view::{
 /// How long a call waits for the signing key. Generating it usually takes less than a second.
 const KEY_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// An account's resource, such as a queue, gets messages immediately. HTTP endpoints and email
-/// addresses must confirm first. Repeating the call resends the confirmation.
+/// The caller's own resource gets messages immediately. HTTP endpoints, email addresses and queues
+/// of other accounts must confirm first. Repeating the call resends the confirmation.
 pub(super) async fn subscribe(
     context: &Context<'_>,
     input: subscribe::Input,
@@ -68,7 +68,11 @@ pub(super) async fn subscribe(
     };
     if subscription.is_pending() {
         let (kind, token) = (DeliveryKind::SubscriptionConfirmation, &subscription.token);
-        confirmations::send(context, &input.topic, &topic, &subscription, kind, token).await?;
+        if let Some(queue) = input.endpoint.queue() {
+            confirmations::send_to_queue(context, &input.topic, &topic, &queue.0, token).await?;
+        } else {
+            confirmations::send(context, &input.topic, &topic, &subscription, kind, token).await?;
+        }
     }
     let arn = subscription_ref(&input.topic, &subscription)?;
     Ok(subscribe::Output::new(&arn, subscription.is_pending(), input.return_arn))
@@ -81,7 +85,7 @@ async fn prepare(
     topic: &TopicView,
 ) -> Result<Subscription> {
     let (protocol, env) = (input.endpoint.protocol, &context.backend.env);
-    let needs_confirmation = protocol.needs_confirmation();
+    let needs_confirmation = input.endpoint.needs_confirmation(&context.call.caller.account);
     let mut subscription = Subscription {
         protocol: protocol.to_string(),
         endpoint: input.endpoint.address.clone(),
@@ -91,7 +95,7 @@ async fn prepare(
         ..Subscription::default()
     };
     let signing = &context.service.signing;
-    if !matches!(protocol, Protocol::Sqs | Protocol::Firehose) {
+    if needs_confirmation || !matches!(protocol, Protocol::Sqs | Protocol::Firehose) {
         let (key, attributes) = (deliveries_key(&input.topic), LinkKey::new_attributes(env));
         find_or_make_with::<Deliveries<Topic>>(context, &key, attributes).await?;
     } else if protocol == Protocol::Sqs

@@ -9,7 +9,7 @@ use raft::command::topic::{Replay, SetSubscription, TopicAnswer, TopicOp};
 
 use super::list_subscriptions::{endpoint, owner};
 use super::{Context, Result, ask_topic, find_subscription, unexpected_reply};
-use crate::permissions::{check_change, check_role};
+use crate::permissions::{check_attributes, check_change};
 
 pub(super) async fn get_subscription_attributes(
     context: &Context<'_>,
@@ -52,7 +52,7 @@ pub(super) async fn set_subscription_attributes(
         changes.entry(name.clone()).or_default();
     }
     changes.retain(|name, value| before.get(name).map_or("", String::as_str) != value);
-    check_role(context, &changes)?;
+    check_attributes(context, &input.subscription.topic, &changes)?;
     let set = SetSubscription { id: subscription.id.clone(), changes, replay };
     match ask_topic(context, &topic, TopicOp::SetSubscription(set)).await? {
         TopicAnswer::Subscription(_) => Ok(set_subscription_attributes::Output {}),

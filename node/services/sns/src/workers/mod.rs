@@ -4,6 +4,6 @@
 #![cfg_attr(not(test), warn(clippy::arithmetic_side_effects))]
 
 pub(crate) mod endpoints;
-mod queue_key;
+pub(crate) mod queue_key;
 mod status_log;
 pub(crate) mod topics;

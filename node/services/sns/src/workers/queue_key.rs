@@ -15,8 +15,8 @@ use crate::metrics::Topics;
 use crate::view::topic_of;
 
 /// A queue, with the topic's data key for it if it is encrypted.
-pub(super) struct KeyedQueue {
-    pub(super) view: Arc<QueueView>,
+pub(crate) struct KeyedQueue {
+    pub(crate) view: Arc<QueueView>,
     key: Option<Arc<SealingKey>>,
 }
 
@@ -25,7 +25,7 @@ impl KeyedQueue {
     ///
     /// # Errors
     /// If the key is disabled or missing. The messages then wait, although AWS would drop them.
-    pub(super) async fn of(
+    pub(crate) async fn of(
         queue: Option<Arc<QueueView>>,
         topic: &ResourceKey,
         sealer: &Sealer,
@@ -50,7 +50,7 @@ impl KeyedQueue {
     }
 
     /// A body as the queue stores it.
-    pub(super) fn stored(&self, body: Bytes) -> Bytes {
+    pub(crate) fn stored(&self, body: Bytes) -> Bytes {
         match &self.key {
             Some(key) => key.seal(&body),
             None => body,
