@@ -1,5 +1,6 @@
 //! `millrace bucket`: S3 buckets from the command line. Objects are left to AWS's own tools.
 
+use api_admin::{BucketAssignment, Empty};
 use clap::Subcommand;
 use http::Request;
 use node_client::elements;
@@ -28,6 +29,16 @@ pub enum Bucket {
     Create {
         /// The bucket's name.
         bucket: String,
+    },
+    /// Give a bucket that exists in the object store to an account.
+    ///
+    /// A former owner loses the bucket, with its tags and notifications. The caller needs the
+    /// action millrace:AssignBucket.
+    Assign {
+        /// The bucket's name.
+        bucket: String,
+        /// The account's id of 12 digits.
+        account: String,
     },
     /// Delete an empty bucket.
     Delete(Delete),
@@ -69,6 +80,11 @@ impl Bucket {
                 call("PUT", path(bucket)?, if region == FIRST_REGION { "" } else { &place })
                     .await?;
                 shared.done("created the bucket", bucket, json!({}))
+            }
+            Bucket::Assign { bucket, account } => {
+                let input = BucketAssignment { bucket: bucket.clone(), account: account.clone() };
+                client.admin::<Empty>("AssignBucket", &input).await?;
+                shared.done("assigned the bucket", bucket, json!({}))
             }
             Bucket::Delete(delete) => {
                 delete.confirm("bucket")?;

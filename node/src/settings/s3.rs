@@ -27,6 +27,10 @@ pub(super) struct S3Flags {
     /// the path [default: only localhost and s3.localhost].
     #[arg(long, env = "MILLRACE_S3_DOMAIN", value_name = "DOMAIN", value_delimiter = ',')]
     s3_domain: Vec<String>,
+    /// Comma-separated buckets that no account can create or use, such as those of backups and of
+    /// Flink's state. The bucket of --tier-url is always reserved.
+    #[arg(long, env = "MILLRACE_S3_RESERVED_BUCKETS", value_name = "NAME", value_delimiter = ',')]
+    s3_reserved_buckets: Vec<String>,
 }
 
 impl S3Flags {
@@ -48,6 +52,12 @@ impl S3Flags {
             });
         }
         let store = store.map_err(|message| wrong.add(message)).unwrap_or_default();
-        S3Config { store, domains, tier: None }
+        let reserved_buckets = self.s3_reserved_buckets.clone();
+        for name in &reserved_buckets {
+            wrong.ensure(!name.contains([':', '/', ' ']), || {
+                format!("--s3-reserved-buckets takes names such as backups, not {name}")
+            });
+        }
+        S3Config { store, domains, reserved_buckets, tier: None }
     }
 }

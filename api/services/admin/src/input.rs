@@ -4,6 +4,7 @@ use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::protocol::Input;
 use api_wire::sigv4::Caller;
+use api_wire::types::AccountId;
 
 use crate::{EventsInput, FilterTest, OverviewInput, Peek, Selection, invalid};
 
@@ -18,6 +19,13 @@ structures! {
     /// The input of `GetSession` and `GetCluster`.
     #[serde(deny_unknown_fields)]
     struct Empty {}
+
+    /// The input of `AssignBucket`.
+    #[serde(deny_unknown_fields)]
+    struct BucketAssignment {
+        bucket: String,
+        account: String,
+    }
 
     /// The input of `DiagnoseQueue` and `InspectStream`.
     #[serde(deny_unknown_fields)]
@@ -56,6 +64,7 @@ macro_rules! inputs {
 inputs! { |input|
     Empty: None, Ok(());
     OverviewInput: None, Ok(());
+    BucketAssignment: None, check_account(&input.account);
     EventsInput: input.arn.as_deref(), check_limit(input.limit);
     Peek: Some(input.arn.as_str()), check_limit(input.limit);
     OnResource: Some(input.arn.as_str()), Ok(());
@@ -76,6 +85,10 @@ pub fn parse_arn(text: &str) -> Result<Arn<'_>, ApiError> {
         (is_complete && is_plain && arn.is_named_by(given)).then_some(arn)
     });
     parsed.ok_or_else(|| invalid(format!("{text:?} is not a valid ARN.")))
+}
+
+fn check_account(id: &str) -> Result<(), ApiError> {
+    AccountId::parse(id).map(drop).ok_or_else(|| invalid("Account must have 12 digits."))
 }
 
 fn check_limit(limit: Option<u64>) -> Result<(), ApiError> {

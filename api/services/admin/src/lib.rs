@@ -31,6 +31,7 @@ pub use stream::*;
 pub use topic::*;
 
 operations! {
+    AssignBucket { on_resource: false, has_result: true, members: &[] }
     DeleteMessages { on_resource: false, has_result: true, members: &[] }
     DiagnoseQueue { on_resource: false, has_result: true, members: &[] }
     GetCluster { on_resource: false, has_result: true, members: &[] }

@@ -90,6 +90,12 @@
 - name: MILLRACE_S3_REGION
   value: {{ . | quote }}
 {{- end }}
+{{- $backups := (urlParse (($.Values.backup).url | default "")).path | trimPrefix "/" | splitList "/" | first }}
+{{- $state := (urlParse ((($.Values.flink).s3).url | default "")).host }}
+{{- with list $backups $state | compact }}
+- name: MILLRACE_S3_RESERVED_BUCKETS
+  value: {{ join "," . | quote }}
+{{- end }}
 {{- range $name, $key := dict "ACCESS_KEY_ID" "accessKeyId" "SECRET_ACCESS_KEY" "secretAccessKey" }}
 - name: MILLRACE_S3_{{ $name }}
   valueFrom:

@@ -10,6 +10,7 @@ export interface Operations {
   GetOverview: [{ Kinds?: Kind[] }, Overview];
   GetCluster: [Empty, Cluster];
   ListEvents: [{ Arn?: string; Limit?: number }, { Events: JournalEvent[] }];
+  AssignBucket: [{ Bucket: string; Account: string }, Empty];
   PeekMessages: [Peek, Page];
   DiagnoseQueue: [{ Arn: string }, Diagnosis];
   SummarizeDeadLetters: [{ Arn: string; NextToken?: string }, DeadLetterSummary];

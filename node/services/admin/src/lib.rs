@@ -1,11 +1,15 @@
 //! The admin calls and the web console. The README has the map and the invariants.
 
+use api_wire::error::ApiError;
 use futures::future::BoxFuture;
 use http::request::Parts;
 use node_core::service::{Backend, Responding, Service};
+use node_s3::{Objects, S3Config};
+use raft::command::catalog::{QuotaExceeded, ResourceKey};
 use raft::peers::pb::ServiceMessage;
 use raft::types::GroupId;
 
+mod buckets;
 mod cluster;
 mod console;
 mod events;
@@ -44,11 +48,12 @@ pub struct Admin {
     backend: Backend,
     parked_rows: parked::ParkedRows,
     scans: scans::Scans,
+    objects: Objects,
 }
 
 impl Admin {
     /// Creates the service.
-    pub fn new(backend: &Backend, config: AdminConfig) -> Admin {
+    pub fn new(backend: &Backend, config: AdminConfig, s3: &S3Config) -> Admin {
         Admin {
             cluster: cluster::Cache::default(),
             config,
@@ -56,6 +61,7 @@ impl Admin {
             backend: backend.clone(),
             parked_rows: parked::ParkedRows::default(),
             scans: scans::Scans::new(),
+            objects: Objects::new(backend, s3),
         }
     }
 }
@@ -65,6 +71,7 @@ node_core::handlers! {
     GetSession => session::get_session,
     GetCluster => cluster::get_cluster,
     ListEvents => events::list_events,
+    AssignBucket => buckets::assign_bucket,
 
     GetOverview => overview::get_overview,
 
@@ -96,6 +103,10 @@ impl Service for Admin {
             "SummarizeDeadLetters",
             "TestFilters",
         ]
+    }
+
+    fn over_quota(&self, _: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {
+        api_admin::invalid(format!("The bucket would exceed a limit of {}.", exceeded.limit))
     }
 
     fn answer_node(

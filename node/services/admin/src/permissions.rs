@@ -1,6 +1,7 @@
 //! The action and the resource of each operation.
 
 use api_admin::*;
+use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use node_core::access::{Keys, Target};
 use node_core::service::Request;
@@ -18,6 +19,9 @@ node_core::permissions! { Admin, |context, input|
         Some(arn) => owner_only(context, arn),
         None => context.authorize_cluster(&Target::any()),
     };
+
+    BucketAssignment
+        => context.authorize_cluster(&Target::named(Arn::new("s3", "", "", &input.bucket)));
 
     OverviewInput => context.authorize(&context.action(), &Target::any(), &Keys::default());
 

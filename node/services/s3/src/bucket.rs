@@ -6,11 +6,15 @@ use api_s3::errors;
 use api_wire::arn::partition_of;
 use api_wire::error::{self, ApiError};
 use api_wire::tags::Tags;
-use api_wire::types::{AccountId, Region};
+use api_wire::types::AccountId;
 use node_core::routing::catalog::CatalogView;
+use node_core::service::client::unexpected_reply;
 use node_core::service::create::create_once_free;
 use node_core::service::{Request, fresh_invocation};
-use raft::command::catalog::{CreateResource, ResourceKey, ResourceRecord, ResourceType};
+use raft::command::catalog::{
+    CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceKey, ResourceRecord,
+    ResourceType,
+};
 
 const OWNER: &str = "Owner";
 const REGION: &str = "Region";
@@ -27,7 +31,7 @@ pub(crate) fn key(name: &str) -> ResourceKey {
     }
 }
 
-/// A bucket. One without a record belongs to the cluster's own account, if the store has it.
+/// A bucket that the gateway serves, or is about to create.
 #[derive(Clone)]
 pub(crate) struct Bucket {
     pub(crate) name: String,
@@ -37,21 +41,21 @@ pub(crate) struct Bucket {
 }
 
 impl Bucket {
-    /// The bucket as the local catalog knows it.
-    pub(crate) fn here(catalog: &CatalogView, name: &str) -> Bucket {
+    /// The bucket, if the local catalog has its record.
+    pub(crate) fn here(catalog: &CatalogView, name: &str) -> Option<Bucket> {
         catalog.read(|catalog| {
-            let record = catalog.resource(&key(name));
-            Bucket { record: record.cloned(), ..Bucket::summary(name, record) }
+            let record = catalog.resource(&key(name))?;
+            Some(Bucket { record: Some(record.clone()), ..Bucket::summary(name, record) })
         })
     }
 
     /// The owner and the region, without a copy of the record.
-    pub(crate) fn summary(name: &str, record: Option<&ResourceRecord>) -> Bucket {
-        let attribute = |name| record?.attributes.get(name).cloned();
+    pub(crate) fn summary(name: &str, record: &ResourceRecord) -> Bucket {
+        let attribute = |name: &str| record.attributes.get(name).cloned().unwrap_or_default();
         Bucket {
             name: name.to_owned(),
-            owner: attribute(OWNER).unwrap_or_else(|| AccountId::default_account().to_string()),
-            region: attribute(REGION).unwrap_or_else(|| Region::default_region().to_string()),
+            owner: attribute(OWNER),
+            region: attribute(REGION),
             record: None,
         }
     }
@@ -68,10 +72,10 @@ impl Bucket {
     /// create it again, or land in the bucket of the name's next owner.
     pub(crate) fn check_exists(&self, catalog: &CatalogView) -> Result<(), ApiError> {
         let is_same = catalog.read(|catalog| {
-            let now = catalog.resource(&key(&self.name));
-            let created = now.map(|record| record.created_ms);
-            Bucket::summary(&self.name, now).owner == self.owner
-                && self.record.as_ref().is_none_or(|then| created == Some(then.created_ms))
+            let both = catalog.resource(&key(&self.name)).zip(self.record.as_ref());
+            both.is_some_and(|(now, then)| {
+                now.created_ms == then.created_ms && now.attributes.get(OWNER) == Some(&self.owner)
+            })
         });
         is_same.then_some(()).ok_or_else(errors::no_such_bucket)
     }
@@ -84,9 +88,6 @@ impl Bucket {
 
     /// Creates the record with these tags, unless it exists.
     pub(crate) async fn register(&self, request: &Request<'_>, tags: Tags) -> Result<(), ApiError> {
-        if self.record.is_some() {
-            return Ok(());
-        }
         let given = BTreeMap::from([(OWNER.to_owned(), self.owner.clone())]);
         let mut complete = given.clone();
         complete.insert(REGION.to_owned(), self.region.clone());
@@ -101,6 +102,16 @@ impl Bucket {
         let invocation = fresh_invocation(&request.backend.env);
         create_once_free(request, invocation, command, name_taken, error::internal_failure).await?;
         Ok(())
+    }
+
+    /// Deletes the record, unless it is gone.
+    pub(crate) async fn unregister(&self, request: &Request<'_>) -> Result<(), ApiError> {
+        match request.catalog_answer(CatalogOp::DeleteResource(key(&self.name))).await? {
+            CatalogAnswer::Rejected(why) if why.reason() != RejectionReason::NoSuchResource => {
+                Err(unexpected_reply(&why))
+            }
+            _ => Ok(()),
+        }
     }
 }
 

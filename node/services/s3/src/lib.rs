@@ -33,6 +33,8 @@ pub struct S3Config {
     pub store: StoreConfig,
     /// The domains below which a host name is a bucket, besides `localhost`. In lower case.
     pub domains: Vec<String>,
+    /// Buckets of the store that hold the cluster's own data. The tier's need not be listed.
+    pub reserved_buckets: Vec<String>,
     /// Tiered storage, which has its own store.
     pub tier: Option<TierConfig>,
 }

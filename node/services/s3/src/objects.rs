@@ -8,14 +8,15 @@ use api_s3::xml::{Completion, Part, StoreAnswer};
 use api_s3::{Operation, errors, names};
 use api_wire::error::{self, ApiError, Fault};
 use api_wire::protocol::Body;
+use api_wire::tags::Tags;
 use bytes::Bytes;
 use futures::stream::{self, BoxStream};
 use futures::{StreamExt, TryStreamExt};
 use http::{HeaderMap, Response};
 use node_core::access::{Access, Requester};
 use node_core::routing::catalog::CatalogView;
-use node_core::service::{Backend, random_id};
-use node_object_store::{self as store, ObjectInfo, Store, StoreRequest};
+use node_core::service::{Backend, Request, random_id};
+use node_object_store::{self as store, ObjectInfo, Store, StoreConfig, StoreRequest, found};
 use raft::env::Env;
 
 use crate::S3Config;
@@ -37,6 +38,9 @@ pub struct Objects {
     catalog: Arc<CatalogView>,
     env: Env,
     timeout: Duration,
+    has_store: bool,
+    /// The buckets that are never served, even if the catalog has a record of them.
+    reserved: Arc<[String]>,
 }
 
 type Outcome = Result<Response<Body>, ApiError>;
@@ -45,7 +49,10 @@ impl Objects {
     /// Access to the configured store.
     pub fn new(backend: &Backend, config: &S3Config) -> Objects {
         let store = config.store.open(&backend.env);
+        let tier = config.tier.iter().map(|tier| &tier.prefix.bucket);
         Objects {
+            has_store: !matches!(config.store, StoreConfig::None),
+            reserved: config.reserved_buckets.iter().chain(tier).cloned().collect(),
             events: Events::new(backend, store.clone()),
             store,
             access: backend.access.clone(),
@@ -114,28 +121,60 @@ impl Objects {
     /// S3's, such as `AccessDenied`.
     pub async fn open(&self, requester: &Requester, bucket: &str, key: &str) -> Outcome {
         names::check_key(key)?;
-        let found = self.bucket(bucket).await?;
-        check_internal(&self.access, requester, "s3:GetObject", &found, key)?;
+        let source = self.bucket(bucket).await?;
+        check_internal(&self.access, requester, "s3:GetObject", &source, key)?;
         let request = StoreRequest::new(Operation::GetObject, bucket, key);
         self.store.call(request).await
     }
 
-    /// An existing bucket. A stale catalog could name the wrong owner, so it catches up first.
+    /// Gives a bucket of the store to an account, in the request's region. A former owner loses it,
+    /// with its tags and notifications. The caller has checked the permission.
+    ///
+    /// # Errors
+    /// S3's, if the store lacks the bucket or it is reserved.
+    pub async fn assign(
+        &self,
+        request: &Request<'_>,
+        name: &str,
+        owner: &str,
+    ) -> Result<(), ApiError> {
+        let existing = found(self.bucket(name).await)?;
+        if self.is_reserved(name) {
+            return Err(errors::invalid_argument("The bucket holds the cluster's own data."));
+        }
+        if !store::has_bucket(&*self.store, name).await? {
+            return Err(errors::no_such_bucket());
+        }
+        match existing {
+            Some(bucket) if bucket.owner == owner => return Ok(()),
+            Some(bucket) => bucket.unregister(request).await?,
+            None => {}
+        }
+        let region = request.call.caller.region.to_string();
+        let bucket =
+            Bucket { name: name.to_owned(), owner: owner.to_owned(), region, record: None };
+        bucket.register(request, Tags::new()).await
+    }
+
+    /// A bucket that is served. Every access to an object starts here, and the store's other
+    /// buckets count as missing.
     pub(crate) async fn bucket(&self, name: &str) -> Result<Bucket, ApiError> {
         names::check_bucket(name)?;
-        let current = async || {
-            self.catalog.catch_up(self.timeout).await.map_err(|_| error::service_unavailable())?;
-            Ok::<_, ApiError>(Bucket::here(&self.catalog, name))
-        };
-        let bucket = current().await?;
-        if bucket.record.is_some() {
-            return Ok(bucket);
+        self.catch_up().await?;
+        let bucket = Bucket::here(&self.catalog, name).filter(|_| !self.is_reserved(name));
+        bucket.ok_or_else(errors::no_such_bucket)
+    }
+
+    /// Precedes each read of buckets' records, because a stale catalog could name the wrong owner.
+    pub(crate) async fn catch_up(&self) -> Result<(), ApiError> {
+        if !self.has_store {
+            return Err(store::no_store());
         }
-        match store::has_bucket(&*self.store, name).await? {
-            // An account may have created it just now.
-            true => current().await,
-            false => Err(errors::no_such_bucket()),
-        }
+        self.catalog.catch_up(self.timeout).await.map_err(|_| error::service_unavailable())
+    }
+
+    pub(crate) fn is_reserved(&self, name: &str) -> bool {
+        self.reserved.iter().any(|reserved| reserved == name)
     }
 
     /// Changes objects in the store. Returns each request's response, or the error with which the

@@ -6,10 +6,10 @@ use raft::machine::catalog::Catalog;
 use crate::bucket::{self, Bucket};
 use crate::events::rules_of;
 
-/// The name, the region and the rules of each bucket of an account that has a record.
+/// The name, the region and the rules of each bucket of an account.
 pub fn buckets_of(catalog: &Catalog, account: &str) -> Vec<(String, String, Vec<Rule>)> {
     let buckets = catalog.all_from(bucket::key("")).filter_map(|record| {
-        let mut bucket = Bucket::summary(&record.key.as_ref()?.name, Some(record));
+        let mut bucket = Bucket::summary(&record.key.as_ref()?.name, record);
         (bucket.owner == account).then(|| {
             bucket.record = Some(record.clone());
             let rules = rules_of(&bucket);

@@ -73,8 +73,9 @@ class Scene:
             ]
             for operation in operations.split()
         }
+        # `account_boundary.py` tries AssignBucket, which needs a bucket that no account has.
         tried = {action.split(":")[1] for action in self.inputs}
-        equal(tried | {"GetSession"}, set(served("admin")), "operations")
+        equal(tried | {"GetSession", "AssignBucket"}, set(served("admin")), "operations")
 
     def expect(self, expected, caller, action, headers=None, **changes):
         members = self.inputs[action] | changes

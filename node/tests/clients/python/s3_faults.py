@@ -41,11 +41,13 @@ FAULTS = {
 
 class Store(http.server.BaseHTTPRequestHandler):
     def do_HEAD(self):
-        self.wfile.write(response(200))
+        self.wfile.write(response(200 if "/" in self.path.strip("/") else 404))
 
     def do_PUT(self):
         key, length = self.path.rpartition("/")[2], int(self.headers.get("Content-Length", 0))
-        if key == "hung":
+        if key == "bucket":
+            self.wfile.write(response(200))
+        elif key == "hung":
             is_over.wait()
         elif key == "streamed":
             self.rfile.read(MIB)
@@ -75,7 +77,6 @@ def main(endpoint):
         message = rejected("ServiceUnavailable", call, status=503, Bucket="bucket", Key=key, **arguments)
         assert "object store" in message and "store-key" not in message, message
 
-    unavailable(s3.put_object, "nobody-listens")
     server = http.server.ThreadingHTTPServer(("127.0.0.1", int(os.environ["STORE_PORT"])), Store)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     # The node runs with --quota-buckets 1.
@@ -94,6 +95,9 @@ def main(endpoint):
     equal(s3.get_object(Bucket="bucket", Key="endless")["Body"].read(4), bytes(4), "the start of a terabyte")
     unavailable(s3.put_object, "hung", Body=b"data")
     is_over.set()
+    server.shutdown()
+    server.server_close()
+    unavailable(s3.put_object, "nobody-listens")
 
 
 if __name__ == "__main__":

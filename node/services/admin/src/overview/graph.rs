@@ -87,7 +87,7 @@ impl Graph {
 fn identify(backend: &Backend, scope: &Scope, text: &str) -> Resource {
     let arn = Arn::parse(text);
     if let Some(Arn { resource: name, .. }) = arn.filter(|arn| arn.service == "s3") {
-        // The store may have a bucket without a record, so none counts as missing.
+        // Its ARN does not say whose it is, so none counts as missing.
         return resource(Kind::Bucket, &scope::bucket_arn(&scope.region, name), name);
     }
     let key = arn.and_then(scope::key_of);

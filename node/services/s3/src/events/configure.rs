@@ -7,7 +7,6 @@ use api_s3::notification::{self, Kind, Record, Rule, invalid_destinations};
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, internal_failure, service_unavailable};
 use api_wire::protocol::Body;
-use api_wire::tags::Tags;
 use http::header::CONTENT_TYPE;
 use http::{HeaderValue, Response};
 use node_core::access::Requester;
@@ -123,7 +122,6 @@ async fn find_or_create_group(request: &Request<'_>, bucket: &Bucket) -> Result<
 }
 
 async fn store(request: &Request<'_>, bucket: &Bucket, rules: String) -> Result<(), ApiError> {
-    bucket.register(request, Tags::new()).await?;
     let set = SetAttributes {
         key: Some(bucket::key(&bucket.name)),
         changes: [(RULES.to_owned(), rules)].into(),

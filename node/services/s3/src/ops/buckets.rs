@@ -11,13 +11,9 @@ use api_s3::{Operation, errors};
 use api_wire::error::ApiError;
 use api_wire::protocol::Body;
 use api_wire::tags::{self, Tags};
-use api_wire::types::AccountId;
 use http::{Response, StatusCode};
 use node_core::service::Taggable;
-use node_core::service::client::unexpected_reply;
-use node_object_store::{self as store, StoreRequest, found};
-use raft::command::catalog::{CatalogAnswer, CatalogOp, RejectionReason};
-use serde::Deserialize;
+use node_object_store::{self as store, found};
 use serde_json::json;
 
 use super::{Context, Reply, empty, listing};
@@ -25,27 +21,32 @@ use crate::bucket::{self, Bucket};
 
 pub(super) async fn create_bucket(cx: &Context<'_>, tags: Tags) -> Reply {
     let (wanted, name) = (&cx.bucket, &cx.bucket.name);
-    let existing = found(cx.objects.bucket(name).await)?;
-    if existing.as_ref().is_some_and(|bucket| bucket.owner != wanted.owner) {
-        return Err(bucket::name_taken());
-    }
-    wanted.register(cx.request, tags).await?;
     let store = &*cx.objects.store;
-    if !store::has_bucket(store, name).await? {
+    // The store is asked first. If the gateway created its bucket, the record is then visible.
+    let is_stored = store::has_bucket(store, name).await?;
+    match found(cx.objects.bucket(name).await)? {
+        None if is_stored || cx.objects.is_reserved(name) => {
+            let message = "The name is reserved, or the object store has such a bucket. An \
+                           operator can give that to an account with `millrace bucket assign`.";
+            return Err(ApiError::new(&errors::BUCKET_ALREADY_EXISTS, message));
+        }
+        None => wanted.register(cx.request, tags).await?,
+        Some(bucket) if bucket.owner != wanted.owner => return Err(bucket::name_taken()),
+        Some(bucket) => {
+            // In us-east-1, S3 lets an owner create a bucket again.
+            let may_repeat = [&bucket.region, &wanted.region] == ["us-east-1"; 2];
+            if is_stored && !may_repeat && !bucket.was_created_by(cx.request) {
+                let message = "You already own this bucket.";
+                return Err(ApiError::new(&errors::BUCKET_ALREADY_OWNED_BY_YOU, message));
+            }
+        }
+    }
+    if !is_stored {
         let created = cx.forward().await.map(drop);
         // A concurrent call may have been first.
         if created.is_err() && !store::has_bucket(store, name).await? {
             created?;
         }
-    } else if let Some(bucket) = existing.filter(|bucket| bucket.record.is_some())
-        // In us-east-1, S3 lets an owner create a bucket again.
-        && [&bucket.region, &wanted.region] != ["us-east-1"; 2]
-        && !bucket.was_created_by(cx.request)
-    {
-        return Err(ApiError::new(
-            &errors::BUCKET_ALREADY_OWNED_BY_YOU,
-            "You already own this bucket.",
-        ));
     }
     let mut response = empty(StatusCode::OK);
     set_header(response.headers_mut(), "location", &format!("/{name}"))?;
@@ -67,14 +68,7 @@ pub(super) async fn delete_bucket(cx: &Context<'_>) -> Reply {
         }
         found(cx.forward().await)?;
     }
-    if cx.bucket.record.is_some() {
-        let delete = CatalogOp::DeleteResource(bucket::key(&cx.bucket.name));
-        if let CatalogAnswer::Rejected(why) = cx.request.catalog_answer(delete).await?
-            && why.reason() != RejectionReason::NoSuchResource
-        {
-            return Err(unexpected_reply(&why));
-        }
-    }
+    cx.bucket.unregister(cx.request).await?;
     Ok(empty(StatusCode::NO_CONTENT))
 }
 
@@ -86,24 +80,18 @@ pub(super) fn get_bucket_location(cx: &Context<'_>) -> Response<Body> {
 pub(super) async fn list_buckets(cx: &Context<'_>) -> Reply {
     let owner = &cx.bucket.owner;
     let mut all = BTreeMap::new();
-    if owner == AccountId::default_account().as_str() {
-        let request = StoreRequest::new(Operation::ListBuckets, "", "");
-        let listing: Listing = store::ask(&*cx.objects.store, request).await?;
-        for Listed { name, creation_date } in listing.buckets.bucket {
-            all.insert(name.clone(), (Bucket::summary(&name, None), creation_date));
-        }
-    }
-    cx.request.catch_up().await?;
+    cx.objects.catch_up().await?;
     cx.request.backend.catalog.read(|catalog| {
         for record in catalog.resources(&bucket::key(""), None) {
             let name = record.key.as_ref().map_or("", |key| &key.name);
-            let bucket = Bucket::summary(name, Some(record));
+            let bucket = Bucket::summary(name, record);
             all.insert(name.to_owned(), (bucket, xml::time(record.created_ms)));
         }
     });
     let given = |name: &str| cx.input.parameters.get(name);
     let mut matching = all.values().filter(|(bucket, _)| {
         bucket.owner == *owner
+            && !cx.objects.is_reserved(&bucket.name)
             && Some(&bucket.name) >= given("continuation-token")
             && given("prefix").is_none_or(|prefix| bucket.name.starts_with(prefix))
             && given("bucket-region").is_none_or(|region| bucket.region == *region)
@@ -119,26 +107,6 @@ pub(super) async fn list_buckets(cx: &Context<'_>) -> Reply {
         "ContinuationToken": matching.next().map(|(bucket, _)| &bucket.name),
     });
     Ok(xml::reply("ListAllMyBucketsResult", content))
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "PascalCase")]
-struct Listing {
-    buckets: List,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "PascalCase")]
-struct List {
-    #[serde(default)]
-    bucket: Vec<Listed>,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "PascalCase")]
-struct Listed {
-    name: String,
-    creation_date: String,
 }
 
 pub(super) fn get_bucket_tagging(cx: &Context<'_>) -> Reply {
@@ -157,7 +125,6 @@ pub(super) fn list_tags_for_resource(cx: &Context<'_>) -> Response<Body> {
 
 /// S3's operations replace all tags. Those of S3 Control add or remove some.
 pub(super) async fn change_tags(cx: &Context<'_>, tags: Tags) -> Reply {
-    cx.bucket.register(cx.request, Tags::new()).await?;
     let tag_keys: Vec<String> = match cx.input.operation {
         Operation::TagResource => Vec::new(),
         Operation::UntagResource => cx.input.values("tagKeys").map(str::to_owned).collect(),

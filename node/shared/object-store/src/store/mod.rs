@@ -143,13 +143,18 @@ pub fn nonsense() -> ApiError {
     errors::store_failed("its answer is malformed")
 }
 
+/// The error of a node without `--s3-endpoint`.
+pub fn no_store() -> ApiError {
+    let message = "This cluster has no object store. Start its nodes with --s3-endpoint.";
+    ApiError::new(&errors::NOT_IMPLEMENTED, message)
+}
+
 /// The store of a node without `--s3-endpoint`.
 #[derive(Debug)]
 pub(crate) struct NoStore;
 
 impl Store for NoStore {
     fn call(&self, _: StoreRequest) -> BoxFuture<'_, Result<Response<Body>, ApiError>> {
-        let message = "This cluster has no object store. Start its nodes with --s3-endpoint.";
-        Box::pin(async move { Err(ApiError::new(&errors::NOT_IMPLEMENTED, message)) })
+        Box::pin(async { Err(no_store()) })
     }
 }

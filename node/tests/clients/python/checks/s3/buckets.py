@@ -3,6 +3,7 @@
 import os
 import uuid
 
+from admin import Admin
 from checks.s3 import on_loopback, tags
 from cluster import check, equal, rejected
 from identities import Caller, unique
@@ -42,12 +43,15 @@ def a_bucket_has_an_owner_and_a_region(cluster):
     equal(cluster.s3.get_bucket_location(Bucket=name)["LocationConstraint"], None)
 
 
-def a_bucket_of_the_store_belongs_to_the_clusters_account(cluster):
+def a_bucket_of_the_store_is_served_once_it_is_assigned(cluster):
     """no other account can read it or claim it"""
     store = Caller([os.environ["STORE_URL"]], os.environ["STORE_KEY_ID"], os.environ["STORE_SECRET"]).client("s3")
     name, stranger = unique("older"), cluster.admin.account().client("s3")
     store.create_bucket(Bucket=name)
     store.put_object(Bucket=name, Key="k", Body=b"from before")
+    rejected("BucketAlreadyExists", stranger.create_bucket, status=409, Bucket=name)
+    rejected("NoSuchBucket", cluster.s3.get_object, status=404, Bucket=name, Key="k")
+    Admin(cluster.admin.client("sqs")).call("AssignBucket", Bucket=name, Account=cluster.admin.account_id)
     rejected("BucketAlreadyExists", stranger.create_bucket, status=409, Bucket=name)
     rejected("AccessDenied", stranger.get_object, status=403, Bucket=name, Key="k")
     equal(cluster.read(name, "k"), b"from before")
@@ -57,7 +61,7 @@ def a_bucket_of_the_store_belongs_to_the_clusters_account(cluster):
 
 
 if "STORE_URL" in os.environ:
-    check(a_bucket_of_the_store_belongs_to_the_clusters_account)
+    check(a_bucket_of_the_store_is_served_once_it_is_assigned)
 
 
 @check
