@@ -336,6 +336,7 @@ def nodes_reach_the_store():
     assert variables(objects) == {
         "ENDPOINT": "http://store.storage:8333",
         "REGION": "eu-west-1",
+        "RESERVED_BUCKETS": "backups",
         "ACCESS_KEY_ID": {"name": "store-credentials", "key": "accessKeyId"},
         "SECRET_ACCESS_KEY": {"name": "store-credentials", "key": "secretAccessKey"},
     }

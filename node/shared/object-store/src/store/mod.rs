@@ -32,7 +32,7 @@ pub trait Store: Debug + Send + Sync {
 pub struct StoreRequest {
     /// The operation.
     pub operation: Operation,
-    /// Empty for `ListBuckets`.
+    /// The bucket, which every operation has.
     pub bucket: String,
     /// The decoded key. Empty for operations on a bucket.
     pub key: String,

@@ -18,7 +18,6 @@ use futures::future::BoxFuture;
 use http::{Response, StatusCode};
 use parking_lot::Mutex;
 use raft::env::Env;
-use serde_json::json;
 use tokio::sync::mpsc;
 
 use super::{Store, StoreRequest};
@@ -113,7 +112,6 @@ impl Job {
         use Operation::*;
         let mut document = || Ok::<_, ApiError>(data.collect::<Result<Vec<_>, _>>()?.concat());
         match self.request.operation {
-            ListBuckets => self.list_buckets(),
             CreateBucket => self.create_bucket(),
             _ if !self.bucket.join("objects").try_exists()? => Err(errors::no_such_bucket().into()),
             HeadBucket => Ok(Response::default()),
@@ -135,20 +133,6 @@ impl Job {
             ListMultipartUploads => self.list_uploads(),
             other => Err(errors::not_implemented(other.spec().name).into()),
         }
-    }
-
-    fn list_buckets(&self) -> Reply {
-        let mut buckets = Vec::new();
-        for name in names_in(&self.store.root)? {
-            if self.store.root.join(&name).join("objects").is_dir()
-                && let Some(found) = existing(fs::metadata(self.store.root.join(&name)))?
-            {
-                let age = found.modified()?.duration_since(std::time::UNIX_EPOCH);
-                let created = xml::time(age.unwrap_or_default().as_secs() * 1000);
-                buckets.push(json!({"Name": name, "CreationDate": created}));
-            }
-        }
-        Ok(xml::reply("ListAllMyBucketsResult", json!({"Buckets": {"Bucket": buckets}})))
     }
 
     fn create_bucket(&self) -> Reply {
