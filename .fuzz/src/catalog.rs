@@ -45,14 +45,14 @@ pub fn command(recipe: &mut Recipe) -> Bytes {
         _ => Bytes::new(),
     };
     let op = Some(op(recipe));
-    CatalogCommand { invocation, op }.encode_to_vec().into()
+    CatalogCommand { invocation, op, room: None }.encode_to_vec().into()
 }
 
 /// A node, so that queues can be placed.
 pub fn first_node() -> Bytes {
     let op = Some(CatalogOp::RegisterNode(node(1)));
     let invocation = Bytes::new();
-    CatalogCommand { invocation, op }.encode_to_vec().into()
+    CatalogCommand { invocation, op, room: None }.encode_to_vec().into()
 }
 
 fn op(recipe: &mut Recipe) -> CatalogOp {

@@ -32,7 +32,7 @@ pub enum Bucket {
     },
     /// Give a bucket that exists in the object store to an account.
     ///
-    /// A former owner loses the bucket, with its tags and notifications. The caller needs the
+    /// A former owner loses the bucket, with its notifications. The caller needs the
     /// action millrace:AssignBucket.
     Assign {
         /// The bucket's name.

@@ -14,7 +14,7 @@ use node_core::access::Mode;
 use node_core::config::errors::ConfigErrors;
 use node_core::config::{HttpOptions, Limits};
 use node_core::edge::http::{Gate, Port, Stop, relay};
-use raft::env::{Acceptor, Env};
+use raft::env::{Acceptor, Budget, Env};
 use tokio_util::sync::CancellationToken;
 
 mod cluster;
@@ -85,7 +85,8 @@ async fn live(
     let closing = Stop { drain: stop.clone(), end: CancellationToken::new() };
     let _close_with_this_function = closing.end.clone().drop_guard();
     for (index, listener) in listeners {
-        let port = Port::new(Acceptor::new(listener, limits.connections), Some(tls.clone()));
+        let budget = Budget::new(limits.connections, env.host.memory_limit());
+        let port = Port::new(Acceptor::new(listener, budget), Some(tls.clone()));
         let routes = routes.clone();
         let answer = move |request| routes.clone().answer(index, request).boxed();
         tokio::spawn(relay::serve(port, closing.clone(), Arc::new(answer)));

@@ -16,8 +16,8 @@ const CLIENTS_MAX: usize = 10_000_000;
 pub(super) struct LimitFlags {
     /// Disk usage at which throttling begins, from 10 to 98.
     ///
-    /// The largest resources are throttled above it, if less than 8 GiB is free. All resources are
-    /// throttled once half of the remainder is used.
+    /// The largest accounts or resources are throttled above it, if less than 8 GiB is free. All
+    /// are throttled once half of the remainder is used.
     #[arg(long, env = "MILLRACE_DISK_HIGH_PERCENT", value_name = "PERCENT")]
     #[arg(default_value_t = Marks::default().disk_high_percent)]
     disk_high_percent: u64,
@@ -31,11 +31,13 @@ pub(super) struct LimitFlags {
     video_disk_bytes: Option<u64>,
     /// Memory limit [default: the cgroup limit, or the machine's memory].
     ///
-    /// The largest resources are throttled when stored data reaches 60% of it, and all resources at
-    /// 70%.
+    /// The largest accounts or resources are throttled when stored data reaches 60% of it, and all
+    /// at 70%. The first 80 MiB are for the process, and do not count.
     #[arg(long, env = "MILLRACE_MEMORY_LIMIT_BYTES", value_name = "BYTES")]
     memory_limit_bytes: Option<u64>,
     /// Maximum number of client connections.
+    ///
+    /// Each takes at least 32 KiB of the quarter of the memory that clients may use.
     #[arg(long, env = "MILLRACE_MAX_CONNECTIONS", value_name = "COUNT")]
     #[arg(default_value_t = Limits::default().connections)]
     max_connections: usize,

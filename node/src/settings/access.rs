@@ -6,6 +6,7 @@ use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use anyhow::{Context, bail, ensure};
+use api_wire::types::Region;
 use clap::Args;
 use node_core::access::{AccessConfig, AuditLog, Mode, RootKeys};
 
@@ -44,6 +45,9 @@ pub(crate) struct AccessFlags {
     /// aws:SourceIp and aws:SecureTransport from X-Forwarded-For and -Proto [default: none].
     #[arg(long, env = "MILLRACE_TRUSTED_PROXIES", value_name = "NETWORK", value_delimiter = ',')]
     trusted_proxies: Vec<String>,
+    /// Comma-separated regions in which resources can be created [default: any].
+    #[arg(long, env = "MILLRACE_REGIONS", value_name = "REGION", value_delimiter = ',')]
+    regions: Vec<String>,
 }
 
 impl AccessFlags {
@@ -92,7 +96,12 @@ impl AccessFlags {
                 format!("--trusted-proxies takes networks such as 10.0.8.0/24, not {network}")
             })
         });
+        let regions = Vec::from_iter(self.regions.iter().filter(|it| !it.is_empty()).cloned());
+        if let Some(region) = regions.iter().find(|region| Region::parse(region).is_none()) {
+            bail!("--regions takes names such as eu-west-1, not {region}");
+        }
         Ok(AccessConfig {
+            regions,
             mode,
             root,
             trusted_proxies: networks.collect::<anyhow::Result<_>>()?,

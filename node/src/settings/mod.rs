@@ -82,6 +82,8 @@ pub(crate) struct Shared {
     scaling: scaling::ScalingFlags,
     #[command(flatten)]
     quotas: quotas::QuotaFlags,
+    #[command(flatten)]
+    accounts: quotas::AccountFlags,
 }
 
 impl Shared {
@@ -110,8 +112,8 @@ impl Shared {
     }
 
     pub(crate) fn limits(&self) -> Limits {
-        let quotas = self.quotas.resolve();
-        Limits { service_metrics: self.service_metrics, quotas, ..Limits::default() }
+        let (quotas, accounts) = (self.quotas.resolve(), self.accounts.resolve());
+        Limits { service_metrics: self.service_metrics, quotas, accounts, ..Limits::default() }
     }
 
     /// With `private_endpoints`, services may call private addresses.

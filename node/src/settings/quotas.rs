@@ -1,7 +1,39 @@
 //! Flags that change the quotas of accounts. Any number is valid: 0 forbids a kind of resource.
 
 use clap::Args;
+use node_core::admission::DefaultLimits;
 use node_core::config::Quotas;
+
+#[derive(Args, Debug)]
+#[group(id = "account-limits")]
+#[command(next_help_heading = "Default limits of accounts other than 000000000000")]
+pub(super) struct AccountFlags {
+    /// Memory that an account's resources may take in the catalog [default: 1/16 of the smallest
+    /// node's memory].
+    #[arg(long, env = "MILLRACE_ACCOUNT_CATALOG_BYTES", value_name = "BYTES")]
+    account_catalog_bytes: Option<u64>,
+    /// Partitions and shards that an account may have in use on each node [default: as many as fit
+    /// into 1/8 of that memory].
+    #[arg(long, env = "MILLRACE_ACCOUNT_OPEN_REPLICAS", value_name = "COUNT")]
+    account_open_replicas: Option<u64>,
+    /// Bytes that an account may store on each node [default: half of the node's disk].
+    #[arg(long, env = "MILLRACE_ACCOUNT_STORED_BYTES", value_name = "BYTES")]
+    account_stored_bytes: Option<u64>,
+    /// Calls a second that an account may make to all nodes together [default: 50000].
+    #[arg(long, env = "MILLRACE_ACCOUNT_CALLS_PER_SECOND", value_name = "COUNT")]
+    account_calls_per_second: Option<u64>,
+}
+
+impl AccountFlags {
+    pub(super) fn resolve(&self) -> DefaultLimits {
+        [
+            self.account_catalog_bytes,
+            self.account_open_replicas,
+            self.account_stored_bytes,
+            self.account_calls_per_second,
+        ]
+    }
+}
 
 /// Declares a flag and a variable for each field of [`Quotas`].
 macro_rules! quota_flags {
@@ -49,7 +81,7 @@ quota_flags! {
     keys: "quota-keys", "MILLRACE_QUOTA_KEYS";
     /// Aliases of KMS keys per account and region.
     key_aliases: "quota-key-aliases", "MILLRACE_QUOTA_KEY_ALIASES";
-    /// Buckets in the whole cluster.
+    /// Buckets per account.
     buckets: "quota-buckets", "MILLRACE_QUOTA_BUCKETS";
     /// Glue databases and tables per account and region.
     glue_objects: "quota-glue-objects", "MILLRACE_QUOTA_GLUE_OBJECTS";

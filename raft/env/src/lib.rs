@@ -33,7 +33,9 @@ pub mod real;
 pub mod tls;
 
 pub use self::io::{Blocking, Io, Job, READS_MAX, ReadStats};
-pub use acceptor::{Accepted, Acceptor, EvictionSignal};
+pub use acceptor::{
+    Accepted, Acceptor, BUFFER_BYTES_MAX, Budget, Charge, Connection, EvictionSignal, Share,
+};
 pub use backoff::Backoff;
 pub use caller::Caller;
 pub use host::{Host, NoHost, ProcessUsage, Space, StallStats};

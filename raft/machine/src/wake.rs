@@ -83,7 +83,7 @@ mod tests {
     }
 
     fn wakes(catalog: &mut Machine, op: CatalogOp) -> BTreeSet<Wake> {
-        let command = CatalogCommand { invocation: Bytes::new(), op: Some(op) };
+        let command = CatalogCommand::new(Bytes::new(), op);
         catalog.apply(&Batch {
             now_ms: 1_000,
             commands: vec![command.encode_to_vec().into()],

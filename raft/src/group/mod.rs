@@ -106,7 +106,7 @@ pub(crate) use wakes::{WakeListener, Wakes, Woken};
 
 /// Tasks, channels and openraft's state of a replica that was just opened. 3,000 shards with one
 /// tiny record each took 154 KiB each.
-const OPEN_BYTES: u64 = 160 << 10;
+pub const OPEN_BYTES: u64 = 160 << 10;
 /// openraft allocates its queues ahead, and each entry makes more of them resident. Measured over
 /// the first 2,000 entries of a replica.
 const ENTRY_BYTES: u64 = 384;

@@ -35,6 +35,11 @@ impl Updated {
         Arc::new(Flag { group, is_raised: AtomicBool::new(false), node: Arc::downgrade(&self.0) })
     }
 
+    /// Notes a change of a group that has no open replica.
+    pub(crate) fn note_closed(&self, group: GroupId) {
+        self.flag(group).raise();
+    }
+
     /// A set that gets all further updates, until it is dropped.
     pub(crate) fn subscribe(&self) -> Arc<Unseen> {
         let unseen = Arc::default();

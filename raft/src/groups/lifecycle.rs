@@ -123,6 +123,8 @@ impl Groups {
             if id != GroupId::CATALOG {
                 group.drop_state();
             }
+        } else {
+            self.deps.updated.note_closed(id);
         }
     }
 

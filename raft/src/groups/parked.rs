@@ -153,6 +153,9 @@ impl Groups {
                 && self.quarantine_of(id).is_none()
             {
                 self.parked.insert(id, now, Some(last), messages);
+                if messages.bytes > 0 {
+                    self.deps.updated.note_closed(id);
+                }
             }
         }
     }

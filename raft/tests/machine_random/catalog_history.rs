@@ -56,7 +56,7 @@ impl History {
                 None if self.has_transactions && self.random.chance(60) => self.transaction(),
                 None => self.op(),
             });
-            commands.push(CatalogCommand { invocation, op }.encode_to_vec().into());
+            commands.push(CatalogCommand { invocation, op, room: None }.encode_to_vec().into());
         }
         self.fresh = commands.len();
         commands.extend(self.last.take().filter(|_| self.random.chance(30)));

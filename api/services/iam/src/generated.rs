@@ -46,6 +46,7 @@ protocol::operations! {
     DetachGroupPolicy { on_resource: false, has_result: false, members: &[] }
     DetachRolePolicy { on_resource: false, has_result: false, members: &[] }
     DetachUserPolicy { on_resource: false, has_result: false, members: &[] }
+    GetAccountLimits { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Limits")] }
     GetGroup { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Tags"), protocol::Member::wrapped_list("Users")] }
     GetGroupPolicy { on_resource: false, has_result: true, members: &[] }
     GetInstanceProfile { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("Roles"), protocol::Member::wrapped_list("Tags")] }
@@ -94,6 +95,7 @@ protocol::operations! {
     RemoveRoleFromInstanceProfile { on_resource: false, has_result: false, members: &[] }
     RemoveUserFromGroup { on_resource: false, has_result: false, members: &[] }
     ResetAccountRootKeys { on_resource: false, has_result: true, members: &[] }
+    SetAccountLimit { on_resource: false, has_result: false, members: &[] }
     SetDefaultPolicyVersion { on_resource: false, has_result: false, members: &[] }
     SimulateCustomPolicy { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("ActionNames"), protocol::Member::wrapped_list("ContextEntries"), protocol::Member::wrapped_list("ContextKeyValues"), protocol::Member::wrapped_list("OrderedOrganizationPolicyInputList"), protocol::Member::wrapped_list("PermissionsBoundaryPolicyInputList"), protocol::Member::wrapped_list("PolicyInputList"), protocol::Member::wrapped_list("ResourceArns"), protocol::Member::wrapped_list("ServiceControlPolicyInputList"), protocol::Member::wrapped_map("EvalDecisionDetails", "key", "value"), protocol::Member::wrapped_list("EvaluationResults"), protocol::Member::wrapped_list("MatchedStatements"), protocol::Member::wrapped_list("MissingContextValues"), protocol::Member::wrapped_list("ResourceSpecificResults")] }
     SimulatePrincipalPolicy { on_resource: false, has_result: true, members: &[protocol::Member::wrapped_list("ActionNames"), protocol::Member::wrapped_list("ContextEntries"), protocol::Member::wrapped_list("ContextKeyValues"), protocol::Member::wrapped_list("PermissionsBoundaryPolicyInputList"), protocol::Member::wrapped_list("PolicyExclusionList"), protocol::Member::wrapped_list("PolicyInputList"), protocol::Member::wrapped_list("ResourceArns"), protocol::Member::wrapped_map("EvalDecisionDetails", "key", "value"), protocol::Member::wrapped_list("EvaluationResults"), protocol::Member::wrapped_list("MatchedStatements"), protocol::Member::wrapped_list("MissingContextValues"), protocol::Member::wrapped_list("ResourceSpecificResults")] }
@@ -156,6 +158,7 @@ macro_rules! with_handlers {
             DetachGroupPolicy => detach_group_policy,
             DetachRolePolicy => detach_role_policy,
             DetachUserPolicy => detach_user_policy,
+            GetAccountLimits => get_account_limits,
             GetGroup => get_group,
             GetGroupPolicy => get_group_policy,
             GetInstanceProfile => get_instance_profile,
@@ -204,6 +207,7 @@ macro_rules! with_handlers {
             RemoveRoleFromInstanceProfile => remove_role_from_instance_profile,
             RemoveUserFromGroup => remove_user_from_group,
             ResetAccountRootKeys => reset_account_root_keys,
+            SetAccountLimit => set_account_limit,
             SetDefaultPolicyVersion => set_default_policy_version,
             SimulateCustomPolicy => simulate_custom_policy,
             SimulatePrincipalPolicy => simulate_principal_policy,
@@ -407,6 +411,16 @@ pub struct ClusterAccount {
     pub account_alias: Option<String>,
     #[serde(rename = "CreateDate", skip_serializing_if = "Option::is_none")]
     pub create_date: Option<api_wire::timestamp::Timestamp>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct ClusterAccountLimit {
+    #[serde(rename = "Name")]
+    pub name: String,
+    #[serde(rename = "Used")]
+    pub used: u64,
+    #[serde(rename = "Limit", skip_serializing_if = "Option::is_none")]
+    pub limit: Option<u64>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -999,6 +1013,26 @@ enumeration!(EntityType {
     LocalManagedPolicy = "LocalManagedPolicy",
     AwsManagedPolicy = "AWSManagedPolicy",
 });
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct GetAccountLimitsRequest {
+    pub account_id: String,
+}
+
+impl validation::Validate for GetAccountLimitsRequest {
+    type Unchecked = unchecked::GetAccountLimitsRequest;
+
+    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+        let account_id = violations.required(at.member("accountId"), unchecked.account_id, &rules::CLUSTER_ACCOUNT_ID_TYPE);
+        Some(Self { account_id: account_id? })
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct GetAccountLimitsResponse {
+    #[serde(rename = "Limits")]
+    pub limits: Vec<ClusterAccountLimit>,
+}
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct GetGroupPolicyRequest {
@@ -2429,6 +2463,24 @@ impl std::fmt::Debug for RootCredentials {
 }
 
 #[derive(Clone, Debug, PartialEq)]
+pub struct SetAccountLimitRequest {
+    pub account_id: String,
+    pub name: String,
+    pub limit: Option<u64>,
+}
+
+impl validation::Validate for SetAccountLimitRequest {
+    type Unchecked = unchecked::SetAccountLimitRequest;
+
+    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+        let account_id = violations.required(at.member("accountId"), unchecked.account_id, &rules::CLUSTER_ACCOUNT_ID_TYPE);
+        let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::LIMIT_VALUE_TYPE);
+        let name = violations.required(at.member("name"), unchecked.name, &rules::LIMIT_NAME_TYPE);
+        Some(Self { account_id: account_id?, name: name?, limit })
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
 pub struct SetDefaultPolicyVersionRequest {
     pub policy_arn: String,
     pub version_id: String,
@@ -3505,6 +3557,26 @@ impl validation::FromRequest for DetachUserPolicyRequest {
     }
 }
 
+pub type GetAccountLimitsInput = GetAccountLimitsRequest;
+
+pub type GetAccountLimitsOutput = GetAccountLimitsResponse;
+
+impl validation::Request for GetAccountLimitsRequest {
+    const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
+}
+
+impl validation::FromRequest for GetAccountLimitsRequest {
+    type Request = Self;
+
+    fn parse(request: Self, _: &api_wire::sigv4::Caller) -> Result<Self, api_wire::error::ApiError> {
+        Ok(request)
+    }
+
+    fn arn<'a>(&'a self, _: &'a api_wire::sigv4::Caller) -> Option<api_wire::arn::Arn<'a>> {
+        None
+    }
+}
+
 pub type GetGroupInput = GetGroupRequest;
 
 pub type GetGroupOutput = GetGroupResponse;
@@ -4449,6 +4521,24 @@ impl validation::FromRequest for ResetAccountRootKeysRequest {
     }
 }
 
+pub type SetAccountLimitInput = SetAccountLimitRequest;
+
+impl validation::Request for SetAccountLimitRequest {
+    const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
+}
+
+impl validation::FromRequest for SetAccountLimitRequest {
+    type Request = Self;
+
+    fn parse(request: Self, _: &api_wire::sigv4::Caller) -> Result<Self, api_wire::error::ApiError> {
+        Ok(request)
+    }
+
+    fn arn<'a>(&'a self, _: &'a api_wire::sigv4::Caller) -> Option<api_wire::arn::Arn<'a>> {
+        None
+    }
+}
+
 pub type SetDefaultPolicyVersionInput = SetDefaultPolicyVersionRequest;
 
 impl validation::Request for SetDefaultPolicyVersionRequest {
@@ -5134,6 +5224,12 @@ pub mod unchecked {
     }
 
     #[derive(Default, Deserialize)]
+    pub struct GetAccountLimitsRequest {
+        #[serde(rename = "AccountId")]
+        pub account_id: Option<String>,
+    }
+
+    #[derive(Default, Deserialize)]
     pub struct GetGroupPolicyRequest {
         #[serde(rename = "GroupName")]
         pub group_name: Option<String>,
@@ -5610,6 +5706,16 @@ pub mod unchecked {
     }
 
     #[derive(Default, Deserialize)]
+    pub struct SetAccountLimitRequest {
+        #[serde(rename = "AccountId")]
+        pub account_id: Option<String>,
+        #[serde(rename = "Name")]
+        pub name: Option<String>,
+        #[serde(rename = "Limit")]
+        pub limit: Option<api_wire::integer::Integer>,
+    }
+
+    #[derive(Default, Deserialize)]
     pub struct SetDefaultPolicyVersionRequest {
         #[serde(rename = "PolicyArn")]
         pub policy_arn: Option<String>,
@@ -5879,6 +5985,8 @@ mod rules {
     pub(super) const IDENTITY_CENTER_INSTANCE_ARN_TYPE: Text = Text::new(1, 1224);
     pub(super) const INSTANCE_PROFILE_NAME_TYPE: Text = Text::new(1, 128).pattern("[\\w+=,.@-]+", regex!("^(?:[[[:word:]]+=,.@-]+)$"));
     pub(super) const KEY_DEFINITION_LIST_TYPE: List<Structure<super::ContextProviderKeyDefinition>> = List(CONTEXT_PROVIDER_KEY_DEFINITION, 0, 10);
+    pub(super) const LIMIT_NAME_TYPE: Text = Text::new(0, 64);
+    pub(super) const LIMIT_VALUE_TYPE: Whole<u64> = Whole(0, 9223372036854775807);
     pub(super) const MARKER_TYPE: Text = Text::new(1, 1024).pattern("[\\u0020-\\u00FF]+", regex!("^(?:[\\u0020-\\u00FF]+)$"));
     pub(super) const MAX_ITEMS_TYPE: Whole<u32> = Whole(1, 1000);
     pub(super) const MAX_SIGNIN_SESSION_DURATION_TYPE: Whole<u32> = Whole(3600, 7776000);

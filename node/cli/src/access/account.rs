@@ -1,7 +1,9 @@
 //! `millrace account`. It calls operations that Millrace adds to IAM, so AWS's tools lack them.
 
 use clap::Subcommand;
+use node_client::terminal::Table;
 use node_client::{Connection, text};
+use raft::command::catalog::AccountLimit;
 use raft::env::Env;
 use serde_json::Value;
 
@@ -20,6 +22,21 @@ pub enum Account {
     },
     /// List the accounts.
     List,
+    /// Show an account's limits, and its use of them.
+    Show {
+        /// The account's id.
+        id: String,
+    },
+    /// Set one limit of an account.
+    Limit {
+        /// The account's id.
+        id: String,
+        /// The limit.
+        #[arg(value_parser = AccountLimit::ALL.map(AccountLimit::name))]
+        name: String,
+        /// Its new value [default: the default for all accounts].
+        value: Option<u64>,
+    },
     /// Delete all access keys of an account's root user, and print a new one.
     ResetKeys {
         /// The account's id.
@@ -32,6 +49,14 @@ impl Account {
         let mut connection = shared.target.client(env).await?;
         let issued = match self {
             Account::List => return list(&mut connection, shared).await,
+            Account::Show { id } => return show(&mut connection, shared, id).await,
+            Account::Limit { id, name, value } => {
+                let value = value.map(|value| value.to_string());
+                let mut members = vec![("AccountId", id.as_str()), ("Name", name)];
+                members.extend(value.as_deref().map(|value| ("Limit", value)));
+                connection.iam("SetAccountLimit", &members).await?;
+                return show(&mut connection, shared, id).await;
+            }
             Account::Create { alias, id } => {
                 let members = [("AccountAlias", alias), ("AccountId", id)].into_iter();
                 let given = members.filter_map(|(name, value)| Some((name, value.as_deref()?)));
@@ -51,6 +76,15 @@ impl Account {
         shared.print(&issued, lines);
         Ok(())
     }
+}
+
+async fn show(connection: &mut Connection, shared: &Shared, id: &str) -> anyhow::Result<()> {
+    let limits = &connection.iam("GetAccountLimits", &[("AccountId", id)]).await?["Limits"];
+    let number = |value: &Value| value.as_u64().map_or("none".to_owned(), |n| n.to_string());
+    let row =
+        |it: &Value| [text(&it["Name"]).to_owned(), number(&it["Used"]), number(&it["Limit"])];
+    shared.print(limits, Table::new(&["NAME", "USED", "LIMIT"]).lines(items(limits).map(row)));
+    Ok(())
 }
 
 async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()> {

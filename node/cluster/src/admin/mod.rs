@@ -14,7 +14,7 @@ use node_core::routing::catalog::CatalogView;
 use node_core::routing::local::{Callee, NODE};
 use node_core::routing::router::{self, Answerer, Question, answer_as};
 use node_core::service::Services;
-use raft::env::{Acceptor, Caller, Listener};
+use raft::env::{Acceptor, Budget, Caller, Listener};
 use raft::peers::pb::{ServiceCall, ServiceMessage};
 use raft::types::GroupId;
 use tokio_util::sync::CancellationToken;
@@ -91,11 +91,12 @@ impl Callee for Admin {
 pub async fn serve(
     admin: Admin,
     listener: Box<dyn Listener>,
+    memory_limit_bytes: Option<u64>,
     gate: Gate,
     open_metrics: bool,
     end: CancellationToken,
 ) -> anyhow::Result<()> {
-    let acceptor = Acceptor::new(listener, CONNECTIONS_MAX);
+    let acceptor = Acceptor::new(listener, Budget::new(CONNECTIONS_MAX, memory_limit_bytes));
     let port = Arc::new(Port::new(admin, gate, open_metrics));
     let stop = Stop { drain: end.clone(), end: end.clone() };
     while let Some(accepted) = end.run_until_cancelled(acceptor.accept()).await {

@@ -15,7 +15,7 @@ use hyper::service::Service;
 use hyper_util::service::TowerToHyperService;
 use node_core::edge::http::{self, Gate, Stop};
 use raft::env::tls::Role;
-use raft::env::{Accepted, Caller, Net};
+use raft::env::{Accepted, Caller, Connection, Net};
 
 use super::{Admin, roles};
 
@@ -55,7 +55,7 @@ impl Port {
             }
             None => return,
         };
-        let caller = accepted.caller().clone();
+        let (caller, connection) = (accepted.caller().clone(), accepted.connection().clone());
         let routes = TowerToHyperService::new(self.routes.clone());
         let service = move |request: Request<Incoming>| {
             let (mut head, body) = request.into_parts();
@@ -66,9 +66,12 @@ impl Port {
             };
             head.extensions.insert(caller.clone());
             let answer = checked.map(|()| routes.call(Request::from_parts(head, body)));
+            let connection = connection.clone();
             async move {
                 match answer {
-                    Ok(answer) => answer.await.unwrap_or_else(|never| match never {}),
+                    Ok(answer) => {
+                        held(answer.await.unwrap_or_else(|never| match never {}), &connection).await
+                    }
                     Err(reason) => rejection(reason),
                 }
             }
@@ -79,6 +82,18 @@ impl Port {
     fn may_see(&self, caller: &Caller, path: &str) -> bool {
         self.roles.get(path).is_none_or(|role| caller.has(*role))
     }
+}
+
+/// Counts a page until it is written. An open page of metrics can be large.
+async fn held(response: Response<Body>, connection: &Connection) -> Response<Body> {
+    let (mut head, body) = response.into_parts();
+    let page = axum::body::to_bytes(body, usize::MAX).await.ok();
+    let page = page.and_then(|page| http::held(page, connection));
+    if page.is_none() {
+        head.status = StatusCode::SERVICE_UNAVAILABLE;
+        head.headers.clear();
+    }
+    Response::from_parts(head, page.map(Body::from).unwrap_or_default())
 }
 
 fn rejection(reason: String) -> Response<Body> {

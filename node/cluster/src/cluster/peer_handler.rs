@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use futures::future::{BoxFuture, FutureExt, ready};
-use node_core::admission::Admission;
+use node_core::admission::{Accounts, Admission};
 use node_core::clock::AgreedClock;
 use node_core::routing::internal_client::InternalClient;
 use node_core::routing::local::Local;
@@ -37,6 +37,8 @@ pub struct PeerHandler {
     pub clock: Arc<AgreedClock>,
     /// Tracks whether this node is full.
     pub admission: Arc<Admission>,
+    /// What the accounts take of this node.
+    pub accounts: Arc<Accounts>,
     /// The progress of the moves that this node carries out.
     pub stalls: Arc<Stalls>,
     /// The catalog client, used for joining nodes and operators. `None` until this node belongs to
@@ -88,6 +90,7 @@ impl PeerService for PeerHandler {
             room_bytes: Some(free.bytes),
             bulk_room_bytes: Some(free.bulk_bytes),
             clock_ms: self.clock.own().0,
+            accounts: Some(self.accounts.report()),
             time_ms: self.clock.stamp().map(|time| time.0),
             ..pb::NodeStateReply::default()
         };

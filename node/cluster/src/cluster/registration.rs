@@ -29,8 +29,7 @@ pub(super) enum Registration {
 /// See [`Registration`].
 pub(super) async fn register(router: &Router, record: NodeRecord) -> Result<(), Registration> {
     let node_id = record.node_id;
-    let command =
-        CatalogCommand { invocation: Bytes::new(), op: Some(CatalogOp::RegisterNode(record)) };
+    let command = CatalogCommand::new(Bytes::new(), CatalogOp::RegisterNode(record));
     let command = Command {
         group: GroupId::CATALOG,
         replicas: Arc::from([] as [NodeId; 0]),

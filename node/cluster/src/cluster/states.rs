@@ -1,9 +1,10 @@
-//! Polls the other nodes for their clocks and for their free space.
+//! Polls the other nodes for their clocks, their free space and what the accounts take of them.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
+use node_core::admission::Accounts;
 use node_core::clock::{AgreedClock, Report};
 use raft::group::{FreeSpace, Shortage};
 use raft::groups::Groups;
@@ -34,6 +35,7 @@ pub async fn keep(
     clock: Arc<AgreedClock>,
     groups: Arc<Groups>,
     peers: Arc<Peers>,
+    accounts: Arc<Accounts>,
     stop: CancellationToken,
 ) -> anyhow::Result<()> {
     let mut asking: JoinSet<Answer> = JoinSet::new();
@@ -47,7 +49,7 @@ pub async fn keep(
             () = stop.cancelled() => return Ok(()),
             Some(Ok((node, at, answer))) = asking.join_next() => {
                 asked.remove(&node);
-                if let Ok(state) = answer {
+                if let Ok(mut state) = answer {
                     clock.heard(node, at, Millis(state.clock_ms));
                     if let Some(time) = state.time_ms {
                         clock.learn(at, Millis(time));
@@ -55,6 +57,7 @@ pub async fn keep(
                     if let Some(free) = free_space(&state) {
                         groups.shortages().report_free(node, free);
                     }
+                    accounts.hear(node, state.accounts.take().unwrap_or_default());
                     groups.shortages().report(node, shortage(state));
                     decide(&clock, &groups);
                 }

@@ -61,12 +61,13 @@ impl Core {
         tasks.spawn(admin::serve(
             Admin::clone(&admin),
             admin_port,
+            self.config.marks.memory_limit(&self.env),
             gate,
             open_metrics,
             end.clone(),
         ));
         tasks.spawn(admission::watch(
-            self.admission.clone(),
+            (self.admission.clone(), self.router.accounts().clone()),
             self.watched.clone(),
             self.config.marks,
             self.env.clone(),
@@ -75,7 +76,8 @@ impl Core {
             end.clone(),
         ));
         self.repair(tasks);
-        tasks.spawn(states::keep(self.clock.clone(), self.groups.clone(), self.peers.clone(), end));
+        let (clock, accounts) = (self.clock.clone(), self.router.accounts().clone());
+        tasks.spawn(states::keep(clock, self.groups.clone(), self.peers.clone(), accounts, end));
         admin
     }
 
@@ -98,6 +100,7 @@ impl Core {
             live: self.live.clone(),
             clock: self.clock.clone(),
             admission: self.admission.clone(),
+            accounts: self.router.accounts().clone(),
             watched: self.watched.clone(),
             groups: self.groups.clone(),
             peers: self.peers.clone(),
@@ -184,6 +187,7 @@ impl Member {
             env: core.env.clone(),
             groups: core.groups.clone(),
             catalog: self.catalog.clone(),
+            accounts: core.router.accounts().clone(),
             after: core.config.park_after,
         };
         workers.add_sweep(parking);

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use anyhow::Context;
-use node_core::admission::{Admission, Watched};
+use node_core::admission::{Accounts, Admission, Watched};
 use node_core::clock::AgreedClock;
 use node_core::config::{Config, fit_disk};
 use node_core::edge::http::Port;
@@ -15,7 +15,7 @@ use node_core::routing::router::Router;
 use node_core::service::Registry;
 use parking_lot::{Mutex, RwLock};
 use raft::command::catalog::NodeRecord;
-use raft::env::{Acceptor, Env, Listener};
+use raft::env::{Acceptor, Budget, Env, Listener};
 use raft::feature_level::Level;
 use raft::groups::{Groups, GroupsOptions};
 use raft::peers::Peers;
@@ -89,7 +89,16 @@ impl Core {
         }
         let polls = Polls::new(config.limits.polls);
         let admission = Admission::new();
-        let local = Local::new(groups.clone(), peers.clone(), polls.clone(), admission.clone());
+        let (limits, memory) = (&config.limits, config.marks.memory_limit(&env));
+        let accounts =
+            Accounts::new(groups.clone(), limits.accounts, limits.requests, limits.polls, memory);
+        let local = Local::new(
+            groups.clone(),
+            peers.clone(),
+            polls.clone(),
+            admission.clone(),
+            accounts.clone(),
+        );
         let router = Router::new(groups.clone(), peers.clone(), local.clone(), &config.limits);
         let stalls = Arc::new(Stalls::default());
         let peer_handler = Arc::new(PeerHandler {
@@ -99,6 +108,7 @@ impl Core {
             local,
             clock: clock.clone(),
             admission: admission.clone(),
+            accounts,
             stalls: stalls.clone(),
             internal: RwLock::new(None),
         });
@@ -134,7 +144,8 @@ impl Core {
             let listener = self.env.net.bind(address).await;
             listener.with_context(|| format!("cannot listen on {address}"))
         };
-        let api = Acceptor::new(bind(&config.listen).await?, config.limits.connections);
+        let budget = Budget::new(config.limits.connections, config.marks.memory_limit(&self.env));
+        let api = Acceptor::new(bind(&config.listen).await?, budget);
         let ports = Ports {
             api: Port::new(api, config.http.tls.server.clone()),
             peers: bind(&config.peer_listen).await?,

@@ -139,8 +139,12 @@ node_core::declare_metrics! {
         "Expiry of the certificate in --api-tls-dir, as Unix time. Absent without that flag.";
 
     // Admission control.
+    ACCOUNT_USED: Gauge One ["account", "limit"] "millrace_account_used"
+        "An account's use of a limit: catalog-bytes, open-replicas, stored-bytes or calls-per-second. Every node reports the whole cluster, so take the maximum.";
+    ACCOUNT_LIMIT: Gauge One ["account", "limit"] "millrace_account_limit"
+        "An account's limit, if it has one. Beyond it, the account's calls are throttled.";
     ADMISSION_FULL: Gauge One ["resource"] "millrace_admission_full"
-        "Whether this node's disk or memory is above its high watermark. If so, its largest resources cannot grow. Above the hard watermark, none can.";
+        "Whether this node's disk or memory is above its high watermark. If so, its largest accounts or resources cannot grow. Above the hard watermark, none can.";
     ADMISSION_REJECTED: Counter One [] "millrace_admission_refused_total"
         "Commands that this node throttled as leader because they add data and no majority of their group has space.";
     VIDEO_DISK: Gauge Bytes [] "millrace_video_disk_bytes"

@@ -14,6 +14,7 @@ use raft::machine::{Machine, MachineKind};
 use raft::quarantine::Cause;
 use raft::types::{GroupId, NodeId};
 
+use super::parked::has_client_work;
 use super::{Placement, epochs};
 
 /// Groups that are opened at a time.
@@ -57,6 +58,8 @@ struct Closed {
     lane: Option<Lane>,
     /// Whether this node campaigns at once: it is the preferred leader of a new or parked group.
     leads: bool,
+    /// Whether it is new or parked, and its account has given it work.
+    needs_room: bool,
 }
 
 impl Placement {
@@ -71,7 +74,11 @@ impl Placement {
             let records = these.iter().filter_map(|id| c.group(*id));
             records.filter_map(|record| self.closed(c, record)).collect()
         });
-        for Closed { id, lane, leads } in closed {
+        for Closed { id, mut lane, leads, needs_room } in closed {
+            if lane.is_some() && needs_room && !self.accounts.may_open(id) {
+                self.waiting.insert(id);
+                lane = None;
+            }
             let Some(lane) = lane else {
                 if !self.groups.is_parked(id) {
                     self.groups.park_unused(id);
@@ -94,7 +101,9 @@ impl Placement {
         let is_here =
             record.replicas.contains(&me.0) || epochs::still_takes_part(record, me, is_kept);
         let is_closed = is_here && self.groups.get(id).is_none();
+        let is_unused = self.groups.is_parked(id) || (self.is_current && self.is_new(record));
         is_closed.then(|| Closed {
+            needs_room: is_unused && has_client_work(catalog, record),
             id,
             lane: (!self.stays_parked(catalog, record)).then(|| Lane::of(record, me, is_kept)),
             leads: record.replicas.first() == Some(&me.0)

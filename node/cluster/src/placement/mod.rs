@@ -9,6 +9,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context;
+use node_core::admission::Accounts;
 use node_core::routing::catalog::CatalogView;
 use node_core::routing::internal_client::InternalClient;
 use node_core::routing::long_polls::Polls;
@@ -54,6 +55,7 @@ pub(crate) struct Placement {
     catalog: Arc<CatalogView>,
     groups: Arc<Groups>,
     polls: Arc<Polls>,
+    accounts: Arc<Accounts>,
     hold: Hold,
     /// Replicas left by an earlier run or parked by this one. `groups` lists the open ones.
     left: BTreeSet<GroupId>,
@@ -72,7 +74,7 @@ pub(crate) struct Placement {
     to_lead: BTreeSet<GroupId>,
     /// Replicas whose group was deleted or has moved away.
     to_remove: BTreeSet<(RemovalReason, GroupId)>,
-    /// Groups that have not found a source for their snapshot yet.
+    /// Groups that have not found a source for their snapshot yet, or no room to be opened.
     waiting: BTreeSet<GroupId>,
     /// The progress of the sweep over all groups.
     sweep: Sweep,
@@ -174,6 +176,7 @@ impl Placement {
             catalog: catalog.clone(),
             groups: groups.clone(),
             polls,
+            accounts: internal.router.accounts().clone(),
             hold,
             is_current: false,
             placed: BTreeMap::new(),

@@ -15,7 +15,12 @@ pub(crate) fn has_work(catalog: &Catalog, record: &GroupRecord) -> bool {
     let resource = record.resource.as_ref().map(|key| key.resource_type());
     !record.is_settled()
         || resource == Some(ResourceType::FunctionCoordinators)
-        || catalog.move_task_in(GroupId(record.group_id)).is_some()
+        || has_client_work(catalog, record)
+}
+
+/// The part of [`has_work`] that callers can cause in any number of groups.
+pub(super) fn has_client_work(catalog: &Catalog, record: &GroupRecord) -> bool {
+    catalog.move_task_in(GroupId(record.group_id)).is_some()
         || is_closing(catalog, record)
         || polls_stream(catalog, record)
 }

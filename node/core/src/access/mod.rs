@@ -64,6 +64,8 @@ pub struct AccessConfig {
     pub trusted_proxies: Vec<IpNet>,
     /// Where denials and management calls go, besides the journal.
     pub audit_log: Option<AuditLog>,
+    /// The regions in which resources can be created. If it is empty, they can be in any.
+    pub regions: Vec<String>,
 }
 
 /// A node's access control.
@@ -71,6 +73,7 @@ pub struct Access {
     mode: Mode,
     env: Env,
     pub(crate) trusted_proxies: Vec<IpNet>,
+    pub(crate) regions: Vec<String>,
     pub(crate) root: Arc<RootKeys>,
     pub(crate) credentials: CredentialsCache,
     pub(crate) trail: AuditTrail,
@@ -83,6 +86,7 @@ impl Access {
             mode: config.mode,
             env: env.clone(),
             trusted_proxies: config.trusted_proxies.clone(),
+            regions: config.regions.clone(),
             root: config.root.clone(),
             credentials: CredentialsCache::default(),
             trail: AuditTrail::new(config, env.clone(), journal),

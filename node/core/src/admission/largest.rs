@@ -1,8 +1,9 @@
-//! Finds the resources that a nearly full node throttles first, so that one tenant's backlog does
-//! not stop the others.
+//! Finds the resources of the cluster's own account that a nearly full node throttles first, so
+//! that one backlog does not stop the others.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use raft::command::catalog::CLUSTER_ACCOUNT;
 use raft::group::Group;
 use raft::groups::Groups;
 use raft::machine::Machine;
@@ -11,7 +12,7 @@ use raft::types::GroupId;
 use super::Full;
 
 /// A smaller resource is never among the largest: throttling it would save nothing.
-const BYTES_MIN: u64 = 1 << 20;
+pub(super) const BYTES_MIN: u64 = 1 << 20;
 /// The maximum number of groups listed. The list is sent to every node twice a second.
 const GROUPS_MAX: usize = 16_384;
 /// Replicas to read before yielding to other tasks.
@@ -71,7 +72,9 @@ async fn by_resource(groups: &Groups, sizes: &[(GroupId, u64)]) -> Vec<Resource>
     for some in sizes.chunks(GROUPS_AT_ONCE) {
         for (id, bytes) in some {
             let key = |machine: &Machine| machine.as_catalog()?.group(*id)?.resource.clone();
-            if let Some(key) = catalog.replica().read(key) {
+            if let Some(key) =
+                catalog.replica().read(key).filter(|key| key.account == CLUSTER_ACCOUNT)
+            {
                 let resource = resources.entry(key).or_default();
                 resource.bytes += bytes;
                 resource.groups.push(*id);

@@ -1,6 +1,6 @@
 //! Disk and memory watermarks, with hysteresis.
 
-use raft::env::Space;
+use raft::env::{Env, Space};
 
 /// How full a node may become.
 #[derive(Clone, Copy, Debug)]
@@ -26,7 +26,9 @@ impl Default for Marks {
     }
 }
 
-/// Memory watermarks for stored data, in percent of the memory limit. Above the first, the largest
+/// A busy node takes about this much with no data: its tables, the log's buffers and its threads.
+const PROCESS_BYTES: u64 = 80 << 20;
+/// Memory watermarks for stored data, in percent of [`for_data`]. Above the first, the largest
 /// resources are throttled until usage falls below the second. At the third, all are throttled. The
 /// rest is for requests, replies, the log's cache and allocator overhead.
 const MEMORY_HIGH_PERCENT: u64 = 60;
@@ -53,6 +55,11 @@ pub(super) struct Bounds {
 }
 
 impl Marks {
+    /// The process's memory limit in bytes, if it is known.
+    pub fn memory_limit(&self, env: &Env) -> Option<u64> {
+        self.memory_limit_bytes.or_else(|| env.host.memory_limit())
+    }
+
     /// The used bytes at which a disk counts as full.
     pub(super) fn disk(&self, space: Space, segment_bytes: u64) -> Bounds {
         let total = space.total_bytes;
@@ -73,6 +80,11 @@ impl Marks {
     }
 }
 
+/// The part of a memory limit that watermarks and the limits of accounts refer to.
+pub(super) fn for_data(limit_bytes: u64) -> u64 {
+    limit_bytes - PROCESS_BYTES.min(limit_bytes / 2)
+}
+
 /// The accounted bytes at which memory counts as full.
 pub(super) fn memory(limit_bytes: u64) -> Bounds {
     Bounds {
@@ -80,6 +92,14 @@ pub(super) fn memory(limit_bytes: u64) -> Bounds {
         high: limit_bytes / 100 * MEMORY_HIGH_PERCENT,
         low: limit_bytes / 100 * MEMORY_LOW_PERCENT,
     }
+}
+
+/// The accounted bytes up to which a parked replica is opened. One that has been used may hold
+/// messages, so it is opened a little beyond the hard watermark. That is not so if its account's
+/// open replicas, of `open_bytes`, are what fills the memory.
+pub(super) fn opening(limit_bytes: u64, is_new: bool, open_bytes: u64) -> u64 {
+    let Bounds { high, hard, .. } = memory(limit_bytes);
+    if is_new || open_bytes > high / 2 { high } else { hard + (hard - high) / 2 }
 }
 
 /// Tracks which watermarks are exceeded. Each stays exceeded until usage is well below it.

@@ -1,14 +1,16 @@
-//! Admission control for new data. Every node watches its disk and memory (`watch.rs`) and reports
-//! to its peers. Above the high watermark, its largest resources may not grow (`largest.rs`). Above
-//! the hard watermark, nothing may. Video has a share of its own (`video.rs`).
+//! Admission control. Every node watches its disk and memory (`watch.rs`) and reports to its peers.
+//! Above the high watermark, its largest accounts may not grow (`usage.rs`). In the cluster's own
+//! account, that holds only for the largest resources (`largest.rs`). Above the hard watermark,
+//! nothing may grow. Video has a share of its own (`video.rs`), and so has each account
+//! (`accounts.rs`).
 //!
 //! A leader throttles the commands that add bytes unless a majority of the group has room
 //! (`raft/src/group/backpressure.rs`). The client gets the service's throttling error, which SDKs
 //! retry. Each kind of state machine says which of its commands add bytes.
 //!
-//! All other commands are admitted, because they free space: receives, deletes, purges and all
-//! catalog operations. Dead letters and moved messages stay in their source, hidden from receives,
-//! until their target has room.
+//! All other commands are admitted, because they free space: receives, deletes and purges. Dead
+//! letters and moved messages stay in their source, hidden from receives, until their target has
+//! room. The catalog bounds its own growth.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -18,12 +20,18 @@ use parking_lot::Mutex;
 use raft::group::{Group, Growth, ProposeError};
 use raft::machine::MachineKind;
 
-pub mod bodies;
+mod accounts;
+mod calls;
 mod largest;
+mod limits;
 mod marks;
+mod usage;
 mod video;
 mod watch;
 
+pub use accounts::{Accounts, LimitUse};
+pub(crate) use calls::{Throttled, Turn};
+pub use limits::DefaultLimits;
 pub use marks::Marks;
 pub use video::VideoUsage;
 pub use watch::{Watched, watch};
@@ -86,8 +94,13 @@ impl Admission {
     /// # Errors
     /// [`ProposeError::Busy`] if it is throttled. [`ProposeError::NotLeader`] if the router should
     /// retry it in a moment.
-    pub fn admit(&self, group: &Group, command: &Bytes) -> Result<(), ProposeError> {
-        let growth = group.growth();
+    pub fn admit(
+        &self,
+        accounts: &Accounts,
+        group: &Group,
+        command: &Bytes,
+    ) -> Result<(), ProposeError> {
+        let growth = if accounts.is_full(group.id()) { Growth::Throttled } else { group.growth() };
         if growth == Growth::Allowed {
             return Ok(());
         }

@@ -4,7 +4,6 @@
 //! their full length on the watched disk, so they count towards its high watermark. The metric
 //! `millrace_raft_group_log_holds_bytes` shows which group keeps the log from shrinking.
 
-use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
@@ -12,12 +11,14 @@ use std::time::Duration;
 use parking_lot::Mutex;
 use raft::env::{Env, Space};
 use raft::group::{FreeSpace, Shortage};
-use raft::groups::{Groups, Updates};
-use raft::types::GroupId;
+use raft::groups::Groups;
 use raft::wal::LogSpace;
+use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
+use super::accounts::{Accounts, Measured};
 use super::marks::{self, Bounds, Gauge, Marks};
+use super::usage::Usage;
 use super::video::{VideoShare, VideoUsage};
 use super::{Admission, Full, largest};
 
@@ -26,8 +27,10 @@ use super::{Admission, Full, largest};
 const INTERVAL: Duration = Duration::from_millis(150);
 /// Disk checks per memory check. A memory check queries every updated replica.
 const MEMORY_LOOKS: u32 = 6;
-/// Replicas to check before yielding to other tasks on this thread.
-const GROUPS_AT_ONCE: usize = 64;
+/// Memory is also checked once the log has taken one of this many parts of the memory or the disk.
+const BURST_PARTS: u64 = 32;
+/// A node is overloaded if tasks wait this long for their turn in most checks.
+const LAG_MAX: Duration = Duration::from_millis(20);
 
 /// The latest measurements.
 #[derive(Clone, Default)]
@@ -59,7 +62,7 @@ impl Watched {
 /// # Errors
 /// Never fails. The signature matches the node's other tasks.
 pub async fn watch(
-    admission: Arc<Admission>,
+    (admission, accounts): (Arc<Admission>, Arc<Accounts>),
     watched: Watched,
     marks: Marks,
     env: Env,
@@ -67,8 +70,9 @@ pub async fn watch(
     groups: Arc<Groups>,
     stop: CancellationToken,
 ) -> anyhow::Result<()> {
-    let limit = marks.memory_limit_bytes.or_else(|| env.host.memory_limit());
+    let limit = marks.memory_limit(&env);
     watched.0.lock().memory_limit_bytes = limit;
+    let limit = limit.map(marks::for_data);
     // Querying free space may block on the disk.
     let (host, found) = (env.host.clone(), watched.clone());
     let look = move || {
@@ -78,48 +82,83 @@ pub async fn watch(
     let worker = env.workers.run("free space", Box::new(look));
     let mut interval = groups.cadence().every(INTERVAL);
     let (mut disk, mut memory, mut looks) = (Gauge::default(), Gauge::default(), 0_u32);
-    let mut in_memory = InMemory::new(&groups);
+    let (mut usage, mut of_cluster) = (Usage::new(&groups), Full::default());
+    // One bit of `late` for each of the last checks.
+    let (mut late, mut logged_bytes) = (0_u8, 0);
     let mut video = VideoShare::default();
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
         worker.wake();
-        let space = watched.0.lock().space;
-        if let Some(space) = space {
-            let segment = groups.wal().segment_bytes();
-            let bounds = marks.disk(space, segment);
-            let used = space.total_bytes.saturating_sub(space.free_bytes);
-            if disk.look(used, bounds) && disk.full {
-                tracing::warn!(
-                    used_bytes = used,
-                    free_bytes = space.free_bytes,
-                    "this node's disk is full"
-                );
-            }
-            // The log's contents may have to be written once more before they can be purged.
-            let log = groups.wal().used_bytes();
-            groups.press(used.saturating_add(log) >= bounds.low);
-            report_free(&groups, space, bounds, watched.video());
-        }
-        if looks.is_multiple_of(MEMORY_LOOKS) {
+        late = late << 1 | u8::from(lag().await > LAG_MAX);
+        let (space, before) = (watched.0.lock().space, (disk.full, groups.is_pressed()));
+        let disk_room =
+            space.map(|it| look_at_disk(&mut disk, &marks, &groups, it, watched.video()));
+        let (disk_bytes, logged) = (space.map(|it| it.total_bytes), groups.wal().stats().bytes);
+        let is_burst = |all: u64| logged.saturating_sub(logged_bytes) > all / BURST_PARTS;
+        let is_due = looks.is_multiple_of(MEMORY_LOOKS)
+            || (disk.full, groups.is_pressed()) != before
+            || limit.into_iter().chain(disk_bytes).any(is_burst);
+        if is_due {
+            logged_bytes = logged;
             video.measure(&groups).await;
-            let bytes = in_memory.bytes(&groups).await;
+            usage.measure(&groups).await;
+            let bytes = usage.memory_bytes();
             watched.0.lock().memory_bytes = bytes;
+            let mut memory_room = None;
             if let Some(limit) = limit {
                 groups.relieve_memory(bytes, limit).await;
+                if memory.look(bytes, marks::memory(limit)) && memory.full {
+                    tracing::warn!(bytes, limit, "this node's memory is full");
+                }
+                memory_room = memory.full.then(|| marks::memory(limit).hard.saturating_sub(bytes));
             }
-            if let Some(limit) = limit
-                && memory.look(bytes, marks::memory(limit))
-                && memory.full
-            {
-                tracing::warn!(bytes, limit, "this node's memory is full");
-            }
+            let (largest, own) = usage.largest(&groups, disk_room.flatten(), memory_room);
+            of_cluster = Full { disk: own.disk && disk.full, ..own };
+            accounts.update(&Measured {
+                usage: &usage,
+                largest,
+                is_memory_full: memory.full,
+                is_overloaded: late.count_ones() > u8::BITS / 2,
+                disk_bytes,
+            });
         }
-        let usage = video.look(&marks, space, groups.wal().segment_bytes());
-        watched.0.lock().video = usage;
-        let is_stale = looks.is_multiple_of(MEMORY_LOOKS);
-        report(&admission, &groups, [disk, memory], &video, space, is_stale).await;
+        let of_video = video.look(&marks, space, groups.wal().segment_bytes());
+        watched.0.lock().video = of_video;
+        report(&admission, &groups, [disk, memory], &video, space, (of_cluster, is_due)).await;
         looks = looks.wrapping_add(1);
     }
     Ok(())
+}
+
+/// How long a task waits for its turn.
+async fn lag() -> Duration {
+    let before = Instant::now();
+    tokio::task::yield_now().await;
+    before.elapsed()
+}
+
+/// Returns the `room` for [`Usage::largest`]. Accounts are throttled before the high watermark,
+/// because one that writes fast goes on until the other nodes have noticed too.
+fn look_at_disk(
+    disk: &mut Gauge,
+    marks: &Marks,
+    groups: &Groups,
+    space: Space,
+    video: VideoUsage,
+) -> Option<u64> {
+    let bounds = marks.disk(space, groups.wal().segment_bytes());
+    let used = space.total_bytes.saturating_sub(space.free_bytes);
+    if disk.look(used, bounds) && disk.full {
+        tracing::warn!(
+            used_bytes = used,
+            free_bytes = space.free_bytes,
+            "this node's disk is full"
+        );
+    }
+    // The log's contents may have to be written once more before they can be purged.
+    groups.press(used.saturating_add(groups.wal().used_bytes()) >= bounds.low);
+    report_free(groups, space, bounds, video);
+    let room = if disk.full { bounds.hard.saturating_sub(used) } else { u64::MAX };
+    (disk.full || groups.is_pressed()).then_some(room)
 }
 
 /// Records what the disk can still take.
@@ -138,14 +177,15 @@ fn report_free(groups: &Groups, space: Space, bounds: Bounds, video: VideoUsage)
     groups.shortages().set_snapshot_room(room);
 }
 
-/// Records how short of space this node is. `is_stale` forces a new list of its largest resources.
+/// Records how short of space this node is. `of_cluster` is what the cluster's account has filled.
+/// `is_stale` forces a new list of its largest resources.
 async fn report(
     admission: &Admission,
     groups: &Groups,
     [disk, memory]: [Gauge; 2],
     video: &VideoShare,
     space: Option<Space>,
-    is_stale: bool,
+    (of_cluster, is_stale): (Full, bool),
 ) {
     // The log may run out of space first, for example under a disk quota.
     let is_log_short = groups.wal().space() != LogSpace::Ample;
@@ -159,7 +199,7 @@ async fn report(
         match groups.shortages().of(groups.me()) {
             known @ Some(Shortage::Largest(_)) if !is_stale && full == admission.own() => known,
             _ => {
-                let mut throttled = largest::groups(groups, full).await;
+                let mut throttled = largest::groups(groups, of_cluster).await;
                 throttled.extend(video.throttled());
                 Some(Shortage::Largest(throttled))
             }
@@ -169,55 +209,4 @@ async fn report(
     };
     admission.set_own(full);
     groups.shortages().report(groups.me(), shortage);
-}
-
-/// Sums the memory use of the open replicas.
-struct InMemory {
-    updates: Updates,
-    of_groups: BTreeMap<GroupId, u64>,
-    bytes: u64,
-}
-
-impl InMemory {
-    fn new(groups: &Groups) -> InMemory {
-        InMemory { updates: groups.updates(), of_groups: BTreeMap::new(), bytes: 0 }
-    }
-
-    async fn bytes(&mut self, groups: &Groups) -> u64 {
-        let look = self.updates.look(groups);
-        for id in &look.closed {
-            self.bytes -= self.of_groups.remove(id).unwrap_or(0);
-        }
-        for some in look.open.chunks(GROUPS_AT_ONCE) {
-            for group in some {
-                let bytes = group.memory_bytes();
-                self.bytes -= self.of_groups.insert(group.id(), bytes).unwrap_or(0);
-                self.bytes += bytes;
-            }
-            tokio::task::yield_now().await;
-        }
-        self.bytes
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::testing::{open, send, start};
-
-    #[tokio::test]
-    async fn memory_is_that_of_all_open_replicas_whether_they_are_quiet_or_not() {
-        let dir = tempfile::tempdir().unwrap();
-        let (_, groups) = start(dir.path());
-        let (quiet, busy) = (open(&groups, 1).await, open(&groups, 2).await);
-        send(&quiet, 5, "").await;
-        let mut in_memory = InMemory::new(&groups);
-        let before = in_memory.bytes(&groups).await;
-        send(&busy, 3, "").await;
-        let [of_quiet, of_busy] = [&quiet, &busy].map(|g| g.memory_bytes());
-        assert!(before < of_quiet + of_busy);
-        assert_eq!(in_memory.bytes(&groups).await, of_quiet + of_busy);
-        groups.close(quiet.id()).await;
-        assert_eq!(in_memory.bytes(&groups).await, of_busy);
-    }
 }

@@ -1,5 +1,5 @@
 //! Scales the log's sizes down for a small disk. With the defaults, the log alone would fill a 1 GB
-//! disk before purging anything.
+//! disk before purging anything. Its cache is scaled to the memory likewise.
 
 use raft::env::Env;
 
@@ -13,8 +13,16 @@ const SEGMENT_BYTES_MIN: u64 = 4 << 20;
 /// A group's log may grow by this fraction of the disk between checkpoints.
 const CHECKPOINTS_PER_DISK: u64 = 16;
 
-/// Reduces the segment size and the checkpoint interval if the disk is small.
+/// The log's cache takes at most this fraction of the memory. No watermark counts it.
+const CACHES_PER_MEMORY: u64 = 16;
+
+/// Reduces the segment size and the checkpoint interval if the disk is small, and the log's cache
+/// if the memory is.
 pub fn fit_disk(config: &mut Config, env: &Env) {
+    if let Some(memory) = config.marks.memory_limit(env) {
+        let cache = usize::try_from(memory / CACHES_PER_MEMORY).unwrap_or(usize::MAX);
+        config.wal.node_cache_bytes = config.wal.node_cache_bytes.min(cache);
+    }
     let Some(space) = env.host.space(&config.data_dir) else {
         return;
     };

@@ -16,7 +16,7 @@ use raft::types::{Millis, NodeId};
 use raft::wal::WalOptions;
 
 use crate::access::AccessConfig;
-use crate::admission::Marks;
+use crate::admission::{DefaultLimits, Marks};
 
 pub mod errors;
 mod fit_disk;
@@ -226,9 +226,6 @@ pub struct Limits {
     pub body_bytes: usize,
     /// Bytes of a body that puts records to a stream: 10 MiB in Base64, with room for escapes.
     pub records_body_bytes: usize,
-    /// Total bytes of request bodies being read or processed, and of unwritten replies. A node with
-    /// little memory allows less.
-    pub bodies_bytes: usize,
     /// How long a request may wait for a leader before it fails. The timeout is shorter if earlier
     /// requests found no leader.
     pub timeout: Duration,
@@ -238,6 +235,8 @@ pub struct Limits {
     pub service_metrics: bool,
     /// Per-account quotas. Beyond these, a call gets the service's error for the limit.
     pub quotas: Quotas,
+    /// The limits of accounts that have none of their own.
+    pub accounts: DefaultLimits,
 }
 
 /// File descriptors reserved for the node itself: log, checkpoints and peers.
@@ -261,11 +260,11 @@ impl Default for Limits {
             polls: 50_000,
             body_bytes: 6 << 20,
             records_body_bytes: 16 << 20,
-            bodies_bytes: 512 << 20,
             timeout: Duration::from_secs(10),
             queues_in_metrics: 1_000,
             service_metrics: false,
             quotas: Quotas::default(),
+            accounts: DefaultLimits::default(),
         }
     }
 }

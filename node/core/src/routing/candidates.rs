@@ -25,7 +25,7 @@ const ANSWERS: Duration = Duration::from_secs(1);
 /// # Errors
 /// [`ProposeError::NotLeader`] if no majority confirms that this node leads.
 pub async fn name(catalog: &Group, command: Bytes) -> Result<Bytes, ProposeError> {
-    let Some((invocation, mut op)) = placing(&command) else {
+    let Some((rest, mut op)) = placing(&command) else {
         return Ok(command);
     };
     if !catalog.leads_with_lease() {
@@ -36,19 +36,21 @@ pub async fn name(catalog: &Group, command: Bytes) -> Result<Bytes, ProposeError
     let is_video = matches!(&op, CatalogOp::CreateResource(create)
         if create.key.as_ref().is_some_and(|key| key.resource_type() == ResourceType::VideoStream));
     set(&mut op, &living(catalog, is_video));
-    Ok(CatalogCommand::new(invocation, op).encode_to_vec().into())
+    Ok(CatalogCommand { op: Some(op), ..rest }.encode_to_vec().into())
 }
 
-/// The command's invocation and operation, if that places groups. One that cannot be decoded goes
+/// The command and, apart, its operation, if that places groups. One that cannot be decoded goes
 /// into the log as it is, and is rejected there.
-fn placing(command: &Bytes) -> Option<(Bytes, CatalogOp)> {
+fn placing(command: &Bytes) -> Option<(CatalogCommand, CatalogOp)> {
     let command = CatalogCommand::decode(command.clone()).ok()?;
-    let (invocation, op) = (command.invocation.clone(), command.into_op()?);
+    let rest =
+        CatalogCommand { invocation: command.invocation.clone(), op: None, room: command.room };
+    let op = command.into_op()?;
     let places = matches!(
         op,
         CatalogOp::CreateResource(_) | CatalogOp::AddPartitions(_) | CatalogOp::SetStream(_)
     );
-    places.then_some((invocation, op))
+    places.then_some((rest, op))
 }
 
 /// `living` is the result of [`living`].
@@ -120,7 +122,7 @@ mod tests {
     fn encoded(op: CatalogOp) -> Bytes {
         let invocation = Bytes::from_static(b"0123456789abcdef");
         let op = Some(op);
-        CatalogCommand { invocation, op }.encode_to_vec().into()
+        CatalogCommand { invocation, op, room: None }.encode_to_vec().into()
     }
 
     #[test]
@@ -163,7 +165,8 @@ mod tests {
         let add = AddPartitions { key, seen: 1, wanted: 2, ..Default::default() };
         let living = [there(false, 0, 1), there(false, 0, 3)];
         for op in [CatalogOp::CreateResource(create), CatalogOp::AddPartitions(add)] {
-            let (invocation, mut named) = placing(&encoded(op.clone())).unwrap();
+            let (CatalogCommand { invocation, .. }, mut named) =
+                placing(&encoded(op.clone())).unwrap();
             set(&mut named, &living);
             assert_eq!(&invocation[..], b"0123456789abcdef");
             match (named, op) {

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use prost::Message;
-use raft::command::catalog::{CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply};
+use raft::command::catalog::{CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply, ShardPhase};
 use raft::command::events::{EventsCommand, EventsOp, EventsReply};
 use raft::command::items::{ItemsAnswer, ItemsCommand, ItemsOp, ItemsReply};
 use raft::command::queue::{QueueCommand, QueueOp};
@@ -179,12 +179,23 @@ impl InternalClient {
         self.catalog.read(|c| c.group(group).map(replicas)).unwrap_or_default().into()
     }
 
-    /// Executes a command on the catalog, which may reject it.
+    /// Executes a command on the catalog, which may reject it. New resources and groups need room.
+    /// Other changes record progress, such as that of a deletion, and need none.
     ///
     /// # Errors
     /// As for [`InternalClient::queue`].
     pub async fn catalog(&self, op: CatalogOp) -> Result<CatalogAnswer, RouteError> {
-        let command = CatalogCommand::new(Bytes::new(), op);
+        let adds_groups = match &op {
+            CatalogOp::CreateResource(_) | CatalogOp::AddPartitions(_) => true,
+            CatalogOp::SetStream(set) => set
+                .stream
+                .iter()
+                .flat_map(|stream| &stream.shards)
+                .any(|shard| shard.group == 0 && shard.phase() != ShardPhase::Closed),
+            _ => false,
+        };
+        let room = adds_groups.then(|| self.router.accounts().catalog_room());
+        let command = CatalogCommand { room, ..CatalogCommand::new(Bytes::new(), op) };
         let nowhere = Arc::from([] as [NodeId; 0]);
         let reply = self.give(GroupId::CATALOG, nowhere, command.encode_to_vec().into()).await?;
         let answer = reply.into_message().and_then(|reply: CatalogReply| reply.answer);

@@ -17,7 +17,7 @@ use super::candidates;
 use super::catalog::CatalogView;
 use super::long_polls::Polls;
 use super::readers::Readers;
-use crate::admission::Admission;
+use crate::admission::{Accounts, Admission};
 
 /// How long a parked group may take to elect a leader after it receives a command.
 pub(super) const WAKE_MAX: Duration = Duration::from_secs(2);
@@ -63,6 +63,7 @@ pub struct Local {
     pub(super) peers: Arc<Peers>,
     pub(super) polls: Arc<Polls>,
     admission: Arc<Admission>,
+    pub(super) accounts: Arc<Accounts>,
     pub(super) readers: Arc<Readers>,
     /// Set once this node belongs to a cluster.
     pub(super) catalog: Arc<OnceLock<Arc<CatalogView>>>,
@@ -79,12 +80,14 @@ impl Local {
         peers: Arc<Peers>,
         polls: Arc<Polls>,
         admission: Arc<Admission>,
+        accounts: Arc<Accounts>,
     ) -> Arc<Local> {
         Arc::new(Local {
             groups,
             peers,
             polls,
             admission,
+            accounts,
             readers: Arc::default(),
             catalog: Arc::default(),
             services: Arc::default(),
@@ -138,7 +141,7 @@ impl Local {
             return Either::Left(Either::Right(std::future::ready(Err(error))));
         }
         if receive.is_none()
-            && let Err(error) = self.admission.admit(&group, &command)
+            && let Err(error) = self.admission.admit(&self.accounts, &group, &command)
         {
             return Either::Left(Either::Right(std::future::ready(Err(error))));
         }
@@ -167,10 +170,17 @@ impl Local {
         }
     }
 
-    /// A group's replica, which is woken if it is parked.
+    /// A group's replica, which is woken if it is parked and there is room for it.
     pub(super) async fn open(&self, id: GroupId) -> Result<Arc<Group>, ProposeError> {
         if let Some(group) = self.groups.get(id) {
             return Ok(group);
+        }
+        self.wake_replica(id).await
+    }
+
+    async fn wake_replica(&self, id: GroupId) -> Result<Arc<Group>, ProposeError> {
+        if self.groups.is_parked(id) && !self.accounts.may_open(id) {
+            return Err(ProposeError::Busy);
         }
         let group = self.groups.wake(id).await.ok_or(ProposeError::Stopped)?;
         group.lead_or_follow(WAKE_MAX).await?;
@@ -193,8 +203,7 @@ impl Local {
     ) -> BoxFuture<'static, Result<Done, ProposeError>> {
         let local = self.clone();
         async move {
-            let group = local.groups.wake(id).await.ok_or(ProposeError::Stopped)?;
-            group.lead_or_follow(WAKE_MAX).await?;
+            local.wake_replica(id).await?;
             local.execute(id, command, receive).await
         }
         .boxed()
@@ -236,7 +245,7 @@ impl Local {
     fn parked_counts(&self, group: GroupId) -> pb::CountsReply {
         self.groups.note_parked_read(group);
         let has_due = self.groups.has_due(group);
-        if has_due == Some(true) {
+        if has_due == Some(true) && self.accounts.may_open(group) {
             self.groups.open_soon(group);
         }
         if has_due != Some(false) {

@@ -6,8 +6,9 @@ use std::time::Duration;
 use api_wire::arn::partition_of;
 use api_wire::error::{self, ApiError};
 use api_wire::signature::{AuthError, Head, SignedRequest, payload_hash};
-use api_wire::sigv4::Caller;
+use api_wire::sigv4::{Caller, Signature};
 use api_wire::types::AccountId;
+use http::header::AUTHORIZATION;
 use http::request::Parts;
 use raft::machine::catalog::Catalog;
 
@@ -134,6 +135,27 @@ impl Services {
         })
     }
 
+    /// The account whose access key a request names, if this node knows the key.
+    pub(crate) fn claimed_account(&self, head: &Parts) -> Option<String> {
+        let (lookup, _) = self.look_up_here(&caller(head)?, head, false);
+        lookup.credentials.as_ref()?.identity.principal.account().map(str::to_owned)
+    }
+
+    /// Whether a request has a valid signature. Nothing is recorded.
+    pub(crate) async fn is_signed(&self, head: &Parts, body: &[u8]) -> bool {
+        let verified = async {
+            let lookup = self.look_up(&caller(head)?, head).await.ok()?;
+            let signed = SignedRequest::parse(head.into()).ok()?;
+            let (service, now) =
+                (self.registry.framing_of(head).service, self.backend.env.clock.now());
+            let verify = |key: &_| signed.verify(service, key, &payload_hash(body), now.0);
+            lookup
+                .with_signing_key(&lookup.credentials.as_ref()?.secret, signed.scope(), verify)
+                .ok()
+        };
+        verified.await.is_some()
+    }
+
     /// Looks up the caller's access key. One that looks like IAM's may just have been created
     /// through another node, so it is unknown only after this node has caught up.
     pub(super) async fn look_up(
@@ -141,12 +163,25 @@ impl Services {
         caller: &Caller,
         head: &Parts,
     ) -> Result<Arc<Lookup>, ApiError> {
-        let (access, catalog) = (&self.backend.access, &self.backend.catalog);
+        let (lookup, is_final) = self.look_up_here(caller, head, false);
+        if is_final {
+            return Ok(lookup);
+        }
+        if Box::pin(self.backend.catalog.catch_up(UNKNOWN_KEY_TIMEOUT)).await.is_err() {
+            self.backend.access.enforce(error::service_unavailable())?;
+        }
+        Ok(self.look_up_here(caller, head, true).0)
+    }
+
+    /// Looks up an access key in the local catalog. Returns also whether the result is final.
+    fn look_up_here(&self, caller: &Caller, head: &Parts, is_current: bool) -> (Arc<Lookup>, bool) {
+        let access = &self.backend.access;
         let (id, region) =
             (caller.access_key.as_deref().unwrap_or_default(), caller.region.as_str());
         let token = Head::from(head).session_token();
-        let stamp = || Stamp {
-            catalog_version: catalog.read(Catalog::version),
+        // The stamp comes first: a change during the lookup must outdate its result.
+        let stamp = Stamp {
+            catalog_version: self.backend.catalog.read(Catalog::version),
             root_version: access.root.version(),
         };
         let presented = Presented {
@@ -154,31 +189,26 @@ impl Services {
             partition: partition_of(region),
             token_hash: token.as_deref().map(|token| payload_hash(token.as_bytes())),
         };
-        if let Some(lookup) = access.credentials.get(&presented, &stamp()) {
-            return Ok(lookup);
+        if let Some(lookup) = access.credentials.get(&presented, &stamp) {
+            return (lookup, true);
         }
-        let find = || {
-            // The stamp comes first: a change during the lookup must outdate its result.
-            let stamp = stamp();
-            let root = access.root.credentials(id, region).filter(|_| token.is_none());
-            let mut services = self.all.iter();
-            let issued = || {
-                services
-                    .find_map(|service| service.credentials(&self.backend, id, token.as_deref()))
-            };
-            Arc::new(Lookup::new(stamp, root.or_else(issued), caller))
+        let root = access.root.credentials(id, region).filter(|_| token.is_none());
+        let mut services = self.all.iter();
+        let issued = || {
+            services.find_map(|service| service.credentials(&self.backend, id, token.as_deref()))
         };
-        let mut lookup = find();
-        if lookup.credentials.is_none()
-            && id.len() == KEY_ID_BYTES
-            && matches!(id.get(..4), Some("AKIA" | "ASIA"))
-        {
-            if Box::pin(catalog.catch_up(UNKNOWN_KEY_TIMEOUT)).await.is_err() {
-                access.enforce(error::service_unavailable())?;
-            }
-            lookup = find();
+        let lookup = Arc::new(Lookup::new(stamp, root.or_else(issued), caller));
+        let may_be_new = id.len() == KEY_ID_BYTES && matches!(id.get(..4), Some("AKIA" | "ASIA"));
+        let is_final = is_current || !may_be_new || lookup.credentials.is_some();
+        if is_final {
+            access.credentials.insert(presented, lookup.clone());
         }
-        access.credentials.insert(presented, lookup.clone());
-        Ok(lookup)
+        (lookup, is_final)
     }
+}
+
+/// The caller that a request's head claims.
+fn caller(head: &Parts) -> Option<Caller> {
+    let authorization = head.headers.get(AUTHORIZATION).and_then(|value| value.to_str().ok());
+    Caller::of(&Signature::of(authorization, head.uri.query())).ok()
 }

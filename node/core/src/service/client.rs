@@ -18,8 +18,22 @@ use raft::planted::{Bug, planted};
 use raft::types::{GroupId, NodeId};
 
 use super::Request;
+use super::admit::is_root_in_iam;
 use crate::routing::catalog::{Partition, Resource, View};
 use crate::routing::router::{Command, RouteError};
+
+/// Operations with these prefixes delete a resource or revoke access. They may note that in a
+/// record.
+const REMOVALS: [&str; 8] = [
+    "Delete",
+    "Deregister",
+    "Disable",
+    "Remove",
+    "Revoke",
+    "ScheduleKeyDeletion",
+    "Stop",
+    "UpdateAccessKey",
+];
 
 impl Request<'_> {
     /// A resource, if it exists.
@@ -53,7 +67,13 @@ impl Request<'_> {
     ) -> Result<CatalogAnswer, ApiError> {
         op.set_quotas(|quota| self.backend.limits.quotas.limit(quota));
         let key = op.resource().cloned().unwrap_or_default();
-        let command = CatalogCommand::new(invocation, op);
+        if let CatalogOp::CreateResource(create) = &op {
+            // Buckets have one namespace for all regions.
+            let of_bucket = create.complete.get("Region").filter(|_| key.region.is_empty());
+            self.check_region(of_bucket.unwrap_or(&key.region))?;
+        }
+        let room = (!self.needs_no_room()).then(|| self.backend.router.accounts().catalog_room());
+        let command = CatalogCommand { room, ..CatalogCommand::new(invocation, op) };
         let command = Command {
             group: GroupId::CATALOG,
             replicas: Arc::from([] as [NodeId; 0]),
@@ -159,10 +179,46 @@ impl Request<'_> {
             let what = "attributes and tags of the resource";
             return Err(self.call.framing.too_large(what, RECORD_BYTES_MAX));
         }
+        let full =
+            |message: String| Err(ApiError::new(self.call.framing.throttled().spec(), message));
+        match rejection.reason() {
+            RejectionReason::AccountFull => {
+                return full(format!(
+                    "Account {} has reached its limit of catalog-bytes. Delete resources, or ask \
+                     the operator to raise it.",
+                    rejection.subject
+                ));
+            }
+            RejectionReason::CatalogFull => {
+                return full(
+                    "The cluster has no memory for further resources. Delete resources or \
+                     messages, or give the nodes more memory."
+                        .to_owned(),
+                );
+            }
+            _ => {}
+        }
         match rejection.exceeded {
             Some(exceeded) => Err(self.addressee.over_quota(key, exceeded)),
             None => Ok(answer),
         }
+    }
+
+    /// Whether the call must work even if the catalog is full.
+    fn needs_no_room(&self) -> bool {
+        REMOVALS.iter().any(|verb| self.call.operation.0.name.starts_with(verb))
+            || is_root_in_iam(&self.call, &self.requester)
+    }
+
+    /// Rejects a new resource in a region that the operator has not listed. Existing ones stay
+    /// usable, so that they can be emptied and deleted.
+    fn check_region(&self, region: &str) -> Result<(), ApiError> {
+        let regions = &self.backend.access.regions;
+        if region.is_empty() || regions.is_empty() || regions.iter().any(|it| it == region) {
+            return Ok(());
+        }
+        let message = format!("Region {region} does not exist. Use {}.", regions.join(" or "));
+        Err(ApiError::new(self.call.framing.service.invalid, message))
     }
 
     fn route_error(&self, error: &RouteError) -> ApiError {

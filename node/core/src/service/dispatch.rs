@@ -11,7 +11,6 @@ use serde::Serialize;
 
 use super::client::unexpected_reply;
 use super::{Request, Responding};
-use crate::admission::bodies::Resident;
 
 /// The operations of a service. [`handlers!`](crate::handlers) implements it.
 pub trait Dispatch {
@@ -111,6 +110,10 @@ impl<T: Serialize> Output for T {
 
 /// The output of a handler that has built its own response, such as an event stream.
 pub struct Streamed(pub Response<Body>);
+
+/// Marks a streamed response that holds this many bytes in memory until it is written.
+#[derive(Clone, Copy)]
+pub(crate) struct Resident(pub(crate) usize);
 
 impl Streamed {
     /// A successful response of raw bytes. The service bounds the number of such transfers.

@@ -13,11 +13,11 @@ use http::header::{ACCEPT, CONTENT_TYPE};
 use http::request::Parts;
 use http::{Extensions, Response};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use raft::env::Share;
 use serde_json::Value;
 
 use super::{Backend, Checks, ManagementCall, Request, Waited, fresh_invocation, random_id};
 use crate::access::{Mode, Requester};
-use crate::admission::bodies::BodyBudget;
 
 /// The arguments of [`Backend::call`].
 pub struct InternalCall<'a> {
@@ -86,7 +86,7 @@ impl Backend {
         call.invocation = internal.key;
         let addressee = services.of(call.framing.service);
         let addressee = addressee.ok_or_else(error::internal_failure)?;
-        let (request_id, bodies) = (random_id(&self.env).to_string(), BodyBudget::within(0, None));
+        let request_id = random_id(&self.env).to_string();
         let mut request = Request {
             backend: self,
             call,
@@ -102,7 +102,7 @@ impl Backend {
                 None => fresh_invocation(&self.env),
             },
             waited: Waited::default(),
-            body: bodies.share(),
+            body: Share::default(),
             addressee,
             services: &services,
             checks: match self.access.mode() {

@@ -27,6 +27,7 @@ use crate::routing::local::Callee;
 use crate::workers::Workers;
 
 mod address;
+mod admit;
 mod authenticate;
 mod authorize;
 mod backend;
@@ -49,6 +50,7 @@ pub(crate) use authorize::Checks;
 pub use authorize::Permissions;
 pub use backend::Backend;
 use destinations::{Accepting, Transfer, TransferError};
+pub(crate) use dispatch::Resident;
 pub use dispatch::{Context, Dispatch, Output, Streamed};
 pub use internal_call::{CallError, CallInput, InternalCall};
 pub(crate) use management::ManagementCall;

@@ -11,13 +11,12 @@ use bytes::Bytes;
 use http::header::AUTHORIZATION;
 use http::request::Parts;
 use raft::command::catalog::{ResourceKey, ResourceType};
-use raft::env::Env;
+use raft::env::{Env, Share};
 
 use super::{Backend, Checks, ManagementCall, Service, Services};
 use crate::access::{Mode, Principal, Requester};
-use crate::admission::bodies::Share;
 
-/// A receive with a larger body keeps its share of the body budget while it waits.
+/// A receive with a larger body keeps its share of the budget while it waits.
 const POLL_BYTES: usize = 4 << 10;
 
 /// An operation of any service.
@@ -50,8 +49,8 @@ pub struct Request<'a> {
     pub invocation: Bytes,
     /// The time spent waiting for an event.
     pub waited: Waited,
-    /// The body's share of the body budget.
-    pub(crate) body: Share<'a>,
+    /// The body's share of the budget.
+    pub(crate) body: Share,
     /// The target service.
     pub(crate) addressee: &'a dyn Service,
     pub(crate) services: &'a Services,

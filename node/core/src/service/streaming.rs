@@ -10,13 +10,15 @@ use api_wire::protocol::ByteStream;
 use futures::future::BoxFuture;
 use http::request::Parts;
 use parking_lot::Mutex;
+use raft::env::{Connection, Share};
 use tokio_util::sync::CancellationToken;
 
 use super::{
     Backend, Call, ManagementCall, Proof, Request, Responding, Services, Verify, Waited,
     fresh_invocation, invocation,
 };
-use crate::admission::bodies::{BodyBudget, Share};
+use crate::access::Mode;
+use crate::admission::Turn;
 
 /// See [`Service::streaming`](super::Service::streaming).
 pub trait StreamingService: Sync {
@@ -36,7 +38,9 @@ pub struct Arrival<'a> {
     /// The request's id.
     pub request_id: &'a str,
     pub(crate) services: &'a Services,
-    pub(crate) bodies: &'a BodyBudget,
+    pub(crate) connection: &'a Connection,
+    /// Set once the caller is authenticated.
+    pub(crate) turn: OnceLock<Option<Turn>>,
     /// The operation's name in metrics.
     pub(crate) operation: OnceLock<&'static str>,
     pub(crate) reader: Mutex<Option<BodyReader>>,
@@ -58,16 +62,21 @@ impl Arrival<'_> {
         *self.reader.lock() = Some(reader);
     }
 
-    /// An empty share of the body budget, for the parts of the body that the service holds.
-    pub fn share(&self) -> Share<'_> {
-        self.bodies.share()
+    /// An empty share of the port's budget, for the parts of the body that the service holds.
+    pub fn share(&self) -> Share {
+        match self.turn.get() {
+            None if self.backend().access.mode() == Mode::Enforce => {
+                self.connection.share_for(None)
+            }
+            _ => self.connection.share(),
+        }
     }
 
     /// Identifies the caller. `head` must have the session token where Signature Version 4 puts it.
     /// The service then calls [`Request::check_permissions`], and at the end [`Request::finish`].
     ///
     /// # Errors
-    /// If the mode is enforce and the caller is not authenticated.
+    /// If the mode is enforce and the caller is not authenticated, or if it is throttled.
     pub async fn authenticate<'a>(
         &'a self,
         mut call: Call,
@@ -80,6 +89,9 @@ impl Arrival<'_> {
         let (requester, checks) = services
             .authenticate(addressee, &mut call, head, Proof::Custom(verify), request_id)
             .await?;
+        let mut body = Share::default();
+        let turn = services.admit(addressee, &call, &requester, self.connection, &mut body).await?;
+        self.turn.get_or_init(|| turn);
         let mut request = Request {
             backend: services.backend(),
             invocation: match call.invocation {
@@ -91,7 +103,7 @@ impl Arrival<'_> {
             head,
             request_id,
             waited: Waited::default(),
-            body: self.share(),
+            body,
             addressee,
             services,
             checks,

@@ -1,17 +1,22 @@
-//! Accounts and their aliases.
+//! Accounts, their aliases and their limits.
 //!
 //! An account can own resources without having a record: the cluster's own does, and so does any
 //! account while authentication is off. Its first alias or root key then makes a record without an
 //! id, which `CreateAccount` can still adopt.
 
-use api_iam::errors::{already_exists, no_such_entity};
-use api_iam::{ClusterAccount, CreateAccountInput, RootCredentials};
+use api_iam::errors::{already_exists, invalid_input, no_such_entity};
+use api_iam::{
+    ClusterAccount, ClusterAccountLimit, CreateAccountInput, GetAccountLimitsInput,
+    GetAccountLimitsOutput, RootCredentials, SetAccountLimitInput,
+};
 use node_identity::change::Change;
-use node_identity::directory::Directory;
-use node_identity::entity::{ACCOUNT, ALIAS, CLUSTER_ACCOUNT, Entity, ID, KEYS, Kind, SECRET};
+use node_identity::directory::{Directory, catch_up, read};
+use node_identity::entity::{
+    ACCOUNT, ALIAS, CLUSTER_ACCOUNT, Entity, Field, ID, KEYS, Kind, SECRET,
+};
+use raft::command::catalog::AccountLimit;
 
-use crate::Result;
-use crate::access_keys;
+use crate::{Context, Result, access_keys};
 
 /// The lowest generated account id. Leading zeros get lost in YAML and spreadsheets.
 const FIRST_ID: u64 = 100_000_000_000;
@@ -30,10 +35,43 @@ pub(crate) fn create(change: &Change<'_>, input: &CreateAccountInput) -> Result 
 }
 
 pub(crate) fn reset_root_keys(change: &Change<'_>, id: &str) -> Result {
-    if id != CLUSTER_ACCOUNT && change.find(Kind::Account, id).is_none() {
+    replace_root_keys(change, existing(change, id)?)
+}
+
+fn existing<'a>(directory: &Directory<'a>, id: &str) -> Result<Entity<'a>> {
+    if id != CLUSTER_ACCOUNT && directory.find(Kind::Account, id).is_none() {
         return Err(no_such_entity(format!("Account {id} cannot be found.")));
     }
-    replace_root_keys(change, change.account_record(id))
+    Ok(directory.account_record(id))
+}
+
+/// Without a value, the account gets the default again.
+pub(crate) fn set_limit(change: &Change<'_>, input: &SetAccountLimitInput) -> Result {
+    let names = AccountLimit::ALL.map(AccountLimit::name);
+    let Some(name) = names.into_iter().find(|name| *name == input.name) else {
+        return Err(invalid_input(format!("The limit must be one of {}.", names.join(", "))));
+    };
+    let mut account = existing(change, &input.account_id)?;
+    account.set(Field(name), &input.limit.map(|limit| limit.to_string()).unwrap_or_default());
+    change.put_owner(account)
+}
+
+pub(crate) async fn get_account_limits(
+    context: &Context<'_>,
+    input: GetAccountLimitsInput,
+) -> Result<GetAccountLimitsOutput> {
+    catch_up(context).await?;
+    let (accounts, id) = (context.backend.router.accounts(), &input.account_id);
+    // Outside enforce mode, an account without a record can own resources.
+    if !accounts.active().contains(id) {
+        read(context, |directory| existing(directory, id).map(drop))?;
+    }
+    let limits = accounts.usage(id).map(|it| ClusterAccountLimit {
+        name: it.name.name().into(),
+        used: it.used,
+        limit: it.limit,
+    });
+    Ok(GetAccountLimitsOutput { limits: limits.into() })
 }
 
 /// The new id also ends the root user's sessions.

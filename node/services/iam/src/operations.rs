@@ -9,6 +9,7 @@ use node_identity::entity::Kind::{Group, Policy, Profile, Provider, Role, User};
 use node_identity::entity::{ALIAS, INLINE, Kind};
 use serde::Serialize;
 
+use crate::accounts::get_account_limits;
 use crate::attachments::{
     attach, attached, delete_inline, detach, get_inline, put_boundary, put_inline,
 };
@@ -168,6 +169,7 @@ writes! { commit, |change, input|
     reset_account_root_keys: ResetAccountRootKeysInput =>
         accounts::reset_root_keys(change, &input.account_id),
         |key| accounts::root_credentials(&key);
+    set_account_limit: SetAccountLimitInput => accounts::set_limit(change, &input);
     create_account_alias: CreateAccountAliasInput =>
         accounts::create_alias(change, &input.account_alias);
     delete_account_alias: DeleteAccountAliasInput =>

@@ -104,6 +104,7 @@ node_core::permissions! { Iam, |context, input|
 
     CreateAccountInput => manage_accounts(context, input.account_id.as_deref());
     ResetAccountRootKeysInput => reset_root_keys(context, &input.account_id);
+    GetAccountLimitsInput, SetAccountLimitInput => manage_accounts(context, Some(&input.account_id));
     ListAccountsInput => manage_accounts(context, None);
 }
 

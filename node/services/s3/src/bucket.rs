@@ -10,6 +10,7 @@ use api_wire::types::AccountId;
 use node_core::routing::catalog::CatalogView;
 use node_core::service::client::unexpected_reply;
 use node_core::service::create::create_once_free;
+use node_core::service::update::{difference, set_attributes};
 use node_core::service::{Request, fresh_invocation};
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceKey, ResourceRecord,
@@ -102,6 +103,20 @@ impl Bucket {
         let invocation = fresh_invocation(&request.backend.env);
         create_once_free(request, invocation, command, name_taken, error::internal_failure).await?;
         Ok(())
+    }
+
+    /// Gives the record to this owner in one step. Only its region and its tags stay.
+    pub(crate) async fn replace(&self, request: &Request<'_>) -> Result<(), ApiError> {
+        let plan = || {
+            let before = Bucket::here(&request.backend.catalog, &self.name);
+            let before = before.ok_or_else(errors::no_such_bucket)?;
+            let after =
+                [(OWNER.to_owned(), self.owner.clone()), (REGION.to_owned(), before.region)];
+            let record = before.record.filter(|_| before.owner != self.owner);
+            Ok(record
+                .map(|it| set_attributes(&it, difference(it.attributes.clone(), after.into()))))
+        };
+        request.update_catalog_idempotently(&plan).await.map(drop)
     }
 
     /// Deletes the record, unless it is gone.

@@ -13,10 +13,12 @@ use bytes::Bytes;
 use futures::stream::{self, BoxStream};
 use futures::{StreamExt, TryStreamExt};
 use http::{HeaderMap, Response};
+use node_core::access::Mode;
 use node_core::access::{Access, Requester};
 use node_core::routing::catalog::CatalogView;
 use node_core::service::{Backend, Request, random_id};
 use node_object_store::{self as store, ObjectInfo, Store, StoreConfig, StoreRequest, found};
+use raft::command::catalog::{CLUSTER_ACCOUNT, ResourceKey, ResourceType};
 use raft::env::Env;
 
 use crate::S3Config;
@@ -127,8 +129,8 @@ impl Objects {
         self.store.call(request).await
     }
 
-    /// Gives a bucket of the store to an account, in the request's region. A former owner loses it,
-    /// with its tags and notifications. The caller has checked the permission.
+    /// Gives a bucket of the store to an account. A new one gets the request's region. A former
+    /// owner loses it, with its notifications. The caller has checked the permission.
     ///
     /// # Errors
     /// S3's, if the store lacks the bucket or it is reserved.
@@ -145,15 +147,19 @@ impl Objects {
         if !store::has_bucket(&*self.store, name).await? {
             return Err(errors::no_such_bucket());
         }
-        match existing {
-            Some(bucket) if bucket.owner == owner => return Ok(()),
-            Some(bucket) => bucket.unregister(request).await?,
-            None => {}
+        let account = ResourceKey::new(ResourceType::Account, "", "", owner);
+        let is_known =
+            owner == CLUSTER_ACCOUNT || self.catalog.read(|c| c.resource(&account).is_some());
+        if !is_known && request.backend.access.mode() == Mode::Enforce {
+            return Err(errors::invalid_argument("The account does not exist."));
         }
         let region = request.call.caller.region.to_string();
         let bucket =
             Bucket { name: name.to_owned(), owner: owner.to_owned(), region, record: None };
-        bucket.register(request, Tags::new()).await
+        match existing {
+            Some(_) => bucket.replace(request).await,
+            None => bucket.register(request, Tags::new()).await,
+        }
     }
 
     /// A bucket that is served. Every access to an object starts here, and the store's other

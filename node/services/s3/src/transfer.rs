@@ -13,8 +13,8 @@ use bytes::Bytes;
 use futures::stream::{self, BoxStream};
 use futures::{StreamExt, TryStreamExt};
 use http::HeaderMap;
-use node_core::admission::bodies::Share;
 use node_core::service::Arrival;
+use raft::env::Share;
 
 /// Enough for 10,000 parts, or for 1,000 of the longest keys.
 const LIST_BYTES_MAX: usize = 2 << 20;
@@ -76,7 +76,7 @@ impl Reader<'_> {
 pub(crate) async fn document(
     operation: Operation,
     mut data: Pieces<'_>,
-    share: &mut Share<'_>,
+    share: &mut Share,
 ) -> Result<Bytes, ApiError> {
     let bytes_max = match operation {
         Operation::CompleteMultipartUpload | Operation::DeleteObjects => LIST_BYTES_MAX,
@@ -90,7 +90,7 @@ pub(crate) async fn document(
     Ok(whole.into())
 }
 
-fn count(piece: &[u8], share: &mut Share<'_>, bytes_max: usize) -> Result<(), ApiError> {
+fn count(piece: &[u8], share: &mut Share, bytes_max: usize) -> Result<(), ApiError> {
     if share.bytes() + piece.len() > bytes_max {
         return Err(error::request_too_large(bytes_max));
     }

@@ -11,8 +11,7 @@ use api_wire::timestamp::Timestamp;
 use node_core::access::Target;
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 
-/// The account whose root user administers the cluster.
-pub const CLUSTER_ACCOUNT: &str = "000000000000";
+pub use raft::command::catalog::CLUSTER_ACCOUNT;
 
 /// An attribute with one value.
 #[derive(Clone, Copy)]

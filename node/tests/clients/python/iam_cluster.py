@@ -95,5 +95,6 @@ def _add_account_operations():
     extension = json.loads((replies.API_SOURCES / "iam/extension.json").read_text())
     model["shapes"].update(extension["shapes"])
     for name, operation in extension["operations"].items():
-        operation["output"]["resultWrapper"] = f"{name}Result"
+        if "output" in operation:
+            operation["output"]["resultWrapper"] = f"{name}Result"
         model["operations"][name] = {"name": name, "http": {"method": "POST", "requestUri": "/"}, **operation}

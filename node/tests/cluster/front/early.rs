@@ -42,7 +42,7 @@ fn a_body_that_is_too_long_gets_its_answer() {
 
 #[test]
 fn only_what_has_come_takes_room() {
-    let cluster = Cluster::start(1);
+    let cluster = Cluster::start_with(1, &["--memory-limit-bytes=1073741824"]);
     let node = cluster.addresses()[0];
     let large = [b"{", &vec![b' '; 1 << 20][..], b"}"].concat();
     let announced: Vec<_> = (0..BODIES)
@@ -58,13 +58,17 @@ fn only_what_has_come_takes_room() {
         stream.write_all(&[&head(node, body.len()), body].concat()).unwrap();
         let mut status = [0; 12];
         stream.read_exact(&mut status).unwrap();
-        String::from_utf8(status.to_vec()).unwrap()
+        let mut answer = String::from_utf8(status.to_vec()).unwrap();
+        if answer != "HTTP/1.1 200" {
+            stream.read_to_string(&mut answer).expect("the connection ends in order");
+        }
+        answer
     };
     assert_eq!(served(&large), "HTTP/1.1 200");
 
     // All but the last byte of each.
     let part = vec![b' '; BODY_BYTES - 1];
-    let filled: Vec<_> = announced
+    let mut filled: Vec<_> = announced
         .into_iter()
         .map(|mut stream| {
             // One that has no room any more is answered, and may break.
@@ -72,7 +76,14 @@ fn only_what_has_come_takes_room() {
             stream
         })
         .collect();
-    let throttled = exchange(node, &large);
+    // Those that were throttled have left a gap.
+    let throttled = (0..BODIES).find_map(|_| {
+        let mut stream = TcpStream::connect(node).unwrap();
+        let _ = stream.write_all(&[&head(node, large.len() + 1), &large[..]].concat());
+        filled.push(stream);
+        Some(served(&large).to_lowercase()).filter(|answer| answer != "http/1.1 200")
+    });
+    let throttled = throttled.expect("the room runs out");
     assert!(throttled.contains("#requestthrottled\""), "{throttled}");
     assert!(throttled.contains("\r\nconnection: close\r\n"), "{throttled}");
     assert_eq!(served(b"{}"), "HTTP/1.1 200");

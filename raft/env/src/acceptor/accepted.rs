@@ -2,7 +2,7 @@
 
 use std::future::poll_fn;
 use std::io::{self, ErrorKind};
-use std::net::{IpAddr, SocketAddr};
+use std::net::IpAddr;
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 use std::time::Duration;
@@ -12,6 +12,7 @@ use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::sync::OwnedSemaphorePermit;
 
 use super::EvictionSignal;
+use super::connection::{Connection, Metered};
 use crate::tls::ServerTls;
 use crate::{BoxFuture, Caller, Net, Stream};
 
@@ -20,6 +21,7 @@ pub struct Accepted {
     stream: Box<dyn Stream>,
     address: Option<IpAddr>,
     caller: Caller,
+    connection: Connection,
     crowd: EvictionSignal,
     preface: Option<Preface>,
     /// A byte that was peeked, and is returned by the next read.
@@ -36,13 +38,15 @@ struct Preface {
 impl Accepted {
     pub(super) fn new(
         stream: Box<dyn Stream>,
-        peer: &str,
+        address: Option<IpAddr>,
+        connection: Connection,
         crowd: EvictionSignal,
         place: OwnedSemaphorePermit,
     ) -> Accepted {
         Accepted {
-            stream,
-            address: peer.parse().ok().map(|peer: SocketAddr| peer.ip().to_canonical()),
+            stream: Box::new(Metered::new(stream, connection.clone())),
+            address,
+            connection,
             caller: Caller::Unauthenticated,
             crowd,
             preface: None,
@@ -54,6 +58,11 @@ impl Accepted {
     /// Signals when this connection's slot is needed.
     pub fn eviction_signal(&self) -> EvictionSignal {
         self.crowd.clone()
+    }
+
+    /// Counts the connection's memory.
+    pub fn connection(&self) -> &Connection {
+        &self.connection
     }
 
     /// The client's IP address.
@@ -87,7 +96,11 @@ impl Accepted {
     /// # Errors
     /// If the handshake fails.
     pub async fn identified(self, net: &dyn Net, limit: Duration) -> io::Result<Accepted> {
-        self.with_handshake(limit, |stream, _| net.identify(stream)).await
+        let accepted = self.with_handshake(limit, |stream, _| net.identify(stream)).await?;
+        if !matches!(accepted.caller, Caller::Unauthenticated) {
+            accepted.connection.exempt();
+        }
+        Ok(accepted)
     }
 
     /// Performs a TLS handshake with the certificate for clients. It is aborted as in
@@ -117,6 +130,7 @@ impl Accepted {
             // A completed handshake wins over an eviction.
             biased;
             with_handshake = handshake(self.stream, self.first) => with_handshake?,
+            () = self.connection.eviction().cancelled() => return Err(ErrorKind::TimedOut.into()),
             _ = tokio::time::timeout(limit, crowd.evicted()) => {
                 return Err(ErrorKind::TimedOut.into());
             }
@@ -125,6 +139,7 @@ impl Accepted {
             stream,
             address: self.address,
             caller,
+            connection: self.connection,
             crowd,
             preface: self.preface,
             first: None,

@@ -1,19 +1,28 @@
 //! Accepts connections on any port, up to a limit. A failed `accept` is retried.
 //!
-//! Idle connections wait on the [`EvictionSignal`]. At the limit, the one that has been idle
-//! longest is closed to admit a new one.
+//! Each connection counts in the port's [`Budget`] from its first byte. At the limit of
+//! connections, an unverified one is closed to admit a new one. Failing that, the one that has been
+//! idle longest is asked to close, with the [`EvictionSignal`].
 
 use std::io::{self, ErrorKind};
+use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use tokio::sync::{Notify, Semaphore};
+use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
+use tokio::time::{sleep, timeout};
 
 use super::{Listener, Stream};
 
 mod accepted;
+mod budget;
+mod connection;
+mod lobby;
 
 pub use accepted::Accepted;
+use budget::RETRY_PAUSE;
+pub use budget::{BUFFER_BYTES_MAX, Budget, Share};
+pub use connection::{Charge, Connection};
 
 /// The pause after `accept` failed for lack of a resource, such as file descriptors.
 const PAUSE: Duration = Duration::from_millis(50);
@@ -24,6 +33,7 @@ const FAILURES_PER_LINE: usize = 200;
 pub struct Acceptor {
     listener: Box<dyn Listener>,
     places: Arc<Semaphore>,
+    budget: Arc<Budget>,
     crowd: EvictionSignal,
 }
 
@@ -43,27 +53,40 @@ impl EvictionSignal {
 }
 
 impl Acceptor {
-    /// At most `max` connections are open at a time.
-    pub fn new(listener: Box<dyn Listener>, max: usize) -> Acceptor {
-        Acceptor {
-            listener,
-            places: Arc::new(Semaphore::new(max)),
-            crowd: EvictionSignal::default(),
+    /// Accepts the connections that `budget` has room for.
+    pub fn new(listener: Box<dyn Listener>, budget: Arc<Budget>) -> Acceptor {
+        let places = Arc::new(Semaphore::new(budget.connections_max));
+        Acceptor { listener, places, budget, crowd: EvictionSignal::default() }
+    }
+
+    /// Accepts the next connection, once there is room for it.
+    pub async fn accept(&self) -> Accepted {
+        let (stream, peer) = self.accept_stream().await;
+        let address = peer.parse().ok().map(|peer: SocketAddr| peer.ip().to_canonical());
+        let place = self.place().await;
+        loop {
+            if let Some(connection) = Connection::open(&self.budget, address) {
+                return Accepted::new(stream, address, connection, self.crowd.clone(), place);
+            }
+            sleep(RETRY_PAUSE).await;
         }
     }
 
-    /// Accepts the next connection, once a slot is free.
-    pub async fn accept(&self) -> Accepted {
-        let (stream, peer) = self.accept_stream().await;
-        let place = match self.places.clone().try_acquire_owned() {
-            Ok(place) => place,
-            Err(_) => {
+    async fn place(&self) -> OwnedSemaphorePermit {
+        if let Ok(place) = self.places.clone().try_acquire_owned() {
+            return place;
+        }
+        let mut place = std::pin::pin!(self.places.clone().acquire_owned());
+        let place = loop {
+            if !self.budget.strangers.evict() && !self.budget.claimants.evict() {
                 self.crowd.press();
-                let place = self.places.clone().acquire_owned().await;
-                place.expect("nobody closes this semaphore")
+                break place.await;
+            }
+            if let Ok(place) = timeout(RETRY_PAUSE, place.as_mut()).await {
+                break place;
             }
         };
-        Accepted::new(stream, &peer, self.crowd.clone(), place)
+        place.expect("nobody closes this semaphore")
     }
 
     async fn accept_stream(&self) -> (Box<dyn Stream>, String) {
@@ -82,7 +105,7 @@ impl Acceptor {
             failures += 1;
             // Closing an idle connection may free the missing resource.
             self.crowd.press();
-            tokio::time::sleep(PAUSE).await;
+            sleep(PAUSE).await;
         }
     }
 }

@@ -29,7 +29,7 @@ impl Listener for Scripted {
 
 fn acceptor(max: usize, script: impl IntoIterator<Item = io::Result<Box<dyn Stream>>>) -> Acceptor {
     let script = script.into_iter().collect();
-    Acceptor::new(Box::new(Scripted(Mutex::new(script))), max)
+    Acceptor::new(Box::new(Scripted(Mutex::new(script))), Budget::new(max, None))
 }
 
 fn connection() -> (DuplexStream, io::Result<Box<dyn Stream>>) {
@@ -54,6 +54,8 @@ async fn the_one_that_was_idle_for_longest_leaves() {
     let (clients, streams): (Vec<_>, Vec<_>) = (0..3).map(|_| connection()).unzip();
     let acceptor = acceptor(2, streams);
     let (first, second) = (acceptor.accept().await, acceptor.accept().await);
+    first.connection().exempt();
+    second.connection().exempt();
     let (crowd_of_first, crowd_of_second) = (first.eviction_signal(), second.eviction_signal());
     // The second one fell silent first.
     let mut second_leaves = Box::pin(crowd_of_second.evicted());
@@ -101,4 +103,117 @@ async fn the_first_byte_is_read_again() {
     let mut accepted = acceptor.accept().await;
     drop(silent);
     assert_eq!(accepted.first_byte().await.unwrap(), None);
+}
+
+/// The smallest budget: 16 MiB for strangers, and 48 MiB for the others.
+fn smallest() -> Arc<Budget> {
+    Budget::new(20_000, Some(0))
+}
+
+fn from(budget: &Arc<Budget>, host: u8) -> Option<Connection> {
+    Connection::open(budget, Some([10, 0, 0, host].into()))
+}
+
+fn of_account(budget: &Arc<Budget>, id: &str) -> Option<Connection> {
+    from(budget, 1).filter(|connection| connection.verify(id, &mut Share::default()))
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_busy_stranger_gives_its_slot_to_a_new_connection() {
+    let (_clients, streams): (Vec<_>, Vec<_>) = (0..3).map(|_| connection()).unzip();
+    let acceptor = acceptor(2, streams);
+    let (known, stranger) = (acceptor.accept().await, acceptor.accept().await);
+    assert!(known.connection().verify("a", &mut Share::default()));
+    let closes = async move {
+        stranger.connection().eviction().cancelled().await;
+        drop(stranger);
+    };
+    tokio::join!(acceptor.accept(), closes);
+    assert!(!known.connection().eviction().is_cancelled());
+    assert!(known.eviction_signal().evicted().now_or_never().is_none());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_full_lobby_evicts_from_the_address_that_holds_the_most() {
+    let budget = smallest();
+    let oldest = from(&budget, 1).unwrap();
+    let flood = Vec::from_iter(std::iter::from_fn(|| from(&budget, 2)).take(1_000));
+    assert_eq!(flood.len(), 255);
+    assert!(!flood.iter().any(|young| young.eviction().is_cancelled()));
+    sleep(Duration::from_secs(1)).await;
+    assert!(from(&budget, 3).is_none(), "evicted connections count until they are dropped");
+    let staying = Vec::from_iter(flood.into_iter().filter(|one| !one.eviction().is_cancelled()));
+    assert_eq!(staying.len(), 223);
+    assert!(from(&budget, 3).is_some());
+    assert!(!oldest.eviction().is_cancelled());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_large_share_is_evicted_before_an_older_small_one() {
+    let budget = smallest();
+    let (small, large) = (from(&budget, 1).unwrap(), from(&budget, 1).unwrap());
+    sleep(Duration::from_secs(1)).await;
+    let _streams = large.charge(14 << 20);
+    assert!(large.eviction().is_cancelled() && !small.eviction().is_cancelled());
+    assert!(large.charge(1).is_none());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_large_body_is_throttled_unless_an_older_one_is_slow() {
+    let budget = smallest();
+    let (first, second) = (from(&budget, 1).unwrap(), from(&budget, 1).unwrap());
+    let (mut slow, mut body) = (first.share_for(Some("a")), second.share_for(Some("a")));
+    assert!(slow.grow(slow.bytes_max()));
+    assert!(!body.grow_soon(1 << 20).await);
+    assert!(!first.eviction().is_cancelled());
+    sleep(Duration::from_secs(1)).await;
+    assert!(body.grow_soon(1 << 20).await);
+    assert!(first.eviction().is_cancelled() && !second.eviction().is_cancelled());
+}
+
+#[tokio::test(start_paused = true)]
+async fn unread_acknowledgements_are_bounded_too() {
+    let budget = smallest();
+    let deaf = of_account(&budget, "deaf").unwrap();
+    let unread = Vec::from_iter(std::iter::from_fn(|| deaf.charge_reply(250 << 10)).take(1_000));
+    assert!(unread.len() < 200 && deaf.eviction().is_cancelled());
+    assert!(of_account(&budget, "other").is_some());
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_account_leaves_room_for_others() {
+    let budget = smallest();
+    let greedy = of_account(&budget, "greedy").unwrap();
+    let mut large = greedy.share();
+    assert!(large.grow(35 << 20) && !large.grow(2 << 20));
+    assert!(greedy.charge_reply(2 << 20).is_none());
+    let more = Vec::from_iter(std::iter::from_fn(|| of_account(&budget, "greedy")).take(1_000));
+    assert!((100..1_000).contains(&more.len()), "{}", more.len());
+    assert!(greedy.crowded().now_or_never().is_some());
+    assert!(greedy.charge_reply(100 << 10).is_some(), "acknowledgements have further room");
+    let other = of_account(&budget, "other").unwrap();
+    assert!(other.share().grow(1 << 20));
+    drop((large, more));
+    assert!(greedy.share().grow(30 << 20));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_named_key_spends_nothing_of_its_account() {
+    let budget = smallest();
+    let (owner, forger) = (of_account(&budget, "a").unwrap(), of_account(&budget, "b").unwrap());
+    let mut forged = forger.share_for(Some("a"));
+    assert!(forged.grow(17 << 20) && !forged.grow(8 << 20));
+    assert!(owner.share_for(Some("a")).grow(20 << 20));
+}
+
+#[tokio::test]
+async fn a_stranger_reads_little_in_one_turn() {
+    let (mut client, stream) = tokio::io::duplex(1 << 20);
+    client.write_all(&[0; 20 << 10]).await.unwrap();
+    let mut accepted = acceptor(1, [Ok(Box::new(stream) as Box<dyn Stream>)]).accept().await;
+    let mut heard = [0; 20 << 10];
+    assert_eq!(accepted.read(&mut heard).await.unwrap(), 4 << 10);
+    assert!((0..3).all(|_| accepted.read(&mut heard).now_or_never().is_none()));
+    accepted.connection().begin_body();
+    assert_eq!(accepted.read(&mut heard).await.unwrap(), 16 << 10);
 }

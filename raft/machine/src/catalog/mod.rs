@@ -18,8 +18,8 @@ use crate::base::idempotency;
 use crate::base::window::Window;
 use crate::command::Batch;
 use crate::command::catalog::{
-    CatalogAnswer, CatalogCommand, CatalogOp, CatalogRejection, CatalogReply, RejectionReason,
-    ResourceKey, ResourceType,
+    CatalogAnswer, CatalogCommand, CatalogOp, CatalogRejection, CatalogReply, CatalogRoom,
+    RejectionReason, ResourceKey, ResourceType,
 };
 use crate::feature_level::Level;
 use crate::scan::RowName;
@@ -45,9 +45,6 @@ use cached_reply::CachedReply;
 use cluster::Cluster;
 use resources::Resources;
 use rows::MetaRecord;
-
-/// Estimated memory of a group's record, with its key and its lists of nodes.
-const GROUP_BYTES: u64 = 512;
 
 /// The state of the catalog.
 pub struct Catalog {
@@ -88,17 +85,25 @@ impl Catalog {
         let Ok(command) = CatalogCommand::decode(command.clone()) else {
             return Reply::Unintelligible;
         };
-        let invocation = command.invocation.clone();
+        let (invocation, room) = (command.invocation.clone(), command.room);
         match command.into_op().filter(is_complete) {
-            Some(op) => Reply::of(CatalogReply { answer: Some(self.once(now, &invocation, op)) }),
+            Some(op) => {
+                Reply::of(CatalogReply { answer: Some(self.once(now, &invocation, op, room)) })
+            }
             None => Reply::Unintelligible,
         }
     }
 
     /// Performs an operation unless it was performed before under the same invocation.
-    fn once(&mut self, now: Millis, invocation: &[u8], op: CatalogOp) -> CatalogAnswer {
+    fn once(
+        &mut self,
+        now: Millis,
+        invocation: &[u8],
+        op: CatalogOp,
+        room: Option<CatalogRoom>,
+    ) -> CatalogAnswer {
         let Some(key) = idempotency::key(invocation) else {
-            return self.within_bounds(now, op);
+            return self.within_bounds(now, op, room);
         };
         let kind = cached_reply::kind(&op);
         if let Some(first) = self.invocations.get(&key).filter(|first| first.kind == kind) {
@@ -106,7 +111,7 @@ impl Catalog {
             self.invocations.renew(&key, now, idempotency::RENEWED_AFTER);
             return answer;
         }
-        let answer = self.within_bounds(now, op);
+        let answer = self.within_bounds(now, op, room);
         if is_transient(&answer) {
             return answer;
         }
@@ -115,11 +120,17 @@ impl Catalog {
     }
 
     /// Performs an operation unless it exceeds a bound, and keeps the totals in step.
-    fn within_bounds(&mut self, now: Millis, op: CatalogOp) -> CatalogAnswer {
+    fn within_bounds(
+        &mut self,
+        now: Millis,
+        op: CatalogOp,
+        room: Option<CatalogRoom>,
+    ) -> CatalogAnswer {
         if self.must_wait_for_restore(&op) {
             return CatalogAnswer::Rejected(rejection(RejectionReason::NoNodes, "restore"));
         }
-        if let Err(rejection) = self.resources.admit(&op) {
+        let has_room = |()| room.map_or(Ok(()), |room| self.resources.check_room(&op, room));
+        if let Err(rejection) = self.resources.admit(&op).and_then(has_room) {
             return CatalogAnswer::Rejected(rejection);
         }
         let touched = self.resources.touched_by(&op);
@@ -187,8 +198,8 @@ impl StateMachine for Catalog {
         self.apply_batch(batch)
     }
 
-    /// The catalog is never throttled. Consumers create their queues when they start, and deletes
-    /// are how a full cluster gets room.
+    /// A full disk does not stop the catalog. Consumers create their queues when they start, and
+    /// deletes are how a full cluster gets room. [`CatalogRoom`] bounds its memory.
     fn adds_bytes(&self, _command: &Bytes) -> bool {
         false
     }
@@ -227,8 +238,7 @@ impl StateMachine for Catalog {
     }
 
     fn memory_bytes(&self) -> u64 {
-        let groups = self.cluster.groups.len() as u64 * GROUP_BYTES;
-        self.resources.totals.memory_bytes + groups + self.remembered().bytes
+        self.resources.memory_bytes() + self.remembered().bytes
     }
 
     fn take_wakes(&mut self) -> BTreeSet<Wake> {
@@ -246,6 +256,8 @@ fn is_transient(answer: &CatalogAnswer) -> bool {
         RejectionReason::ResourceChanged
             | RejectionReason::TooManyMoveTasks
             | RejectionReason::OverQuota
+            | RejectionReason::AccountFull
+            | RejectionReason::CatalogFull
             | RejectionReason::RecordTooLarge
             | RejectionReason::NoNodes
             | RejectionReason::GroupChanged

@@ -7,7 +7,8 @@ use raft_types::{GroupId, NodeId};
 use super::Catalog;
 use crate::base::idempotency;
 use crate::command::catalog::{
-    CatalogAnswer, GroupRecord, NodeRecord, Quota, ResourceKey, ResourceRecord, ResourceType,
+    AccountLimit, CatalogAnswer, GroupRecord, NodeRecord, Quota, ResourceKey, ResourceRecord,
+    ResourceType,
 };
 use crate::command::move_tasks::MoveTask;
 use crate::feature_level::Level;
@@ -61,6 +62,21 @@ impl Catalog {
     /// The usage of a quota in the account and region of `key`.
     pub fn used(&self, key: &ResourceKey, quota: Quota) -> u64 {
         self.resources.totals.used(key, quota)
+    }
+
+    /// The accounts that own records.
+    pub fn accounts(&self) -> impl Iterator<Item = &String> {
+        self.resources.totals.by_account.keys()
+    }
+
+    /// The memory that an account's records take on each node.
+    pub fn account_bytes(&self, account: &str) -> u64 {
+        self.resources.account_bytes(account)
+    }
+
+    /// The limit that an operator has set for an account, in place of the default.
+    pub fn account_limit(&self, account: &str, limit: AccountLimit) -> Option<u64> {
+        self.resources.account_limit(account, limit)
     }
 
     /// The resources of the type, account and region of `first` whose names start with its name, by

@@ -13,7 +13,7 @@ use tonic::transport::server::Connected;
 
 use super::frames::read_frames;
 use super::{REPLIES_MAX, Service};
-use crate::env::{Accepted, Acceptor, Caller, Listener};
+use crate::env::{Accepted, Acceptor, Budget, Caller, Listener};
 use crate::peers::{direct, pb};
 use crate::types::NodeId;
 
@@ -30,7 +30,8 @@ pub(super) fn incoming(
     listener: Box<dyn Listener>,
     service: Service,
 ) -> impl Stream<Item = io::Result<GrpcConnection>> {
-    let acceptor = Acceptor::new(listener, CONNECTIONS_MAX);
+    // Only handshakes count, so the smallest budget is enough.
+    let acceptor = Acceptor::new(listener, Budget::new(CONNECTIONS_MAX, Some(0)));
     let accepted =
         stream::unfold(
             acceptor,

@@ -1,11 +1,11 @@
 //! Admission metrics: whether this node has space for more messages.
 
-use node_core::admission::{Admission, Watched};
+use node_core::admission::{Accounts, Admission, Watched};
 use node_core::metrics::Page;
 
 use crate::metrics::{
-    ADMISSION_FULL, ADMISSION_REJECTED, MEMORY_LIMIT, MEMORY_STORED, VIDEO_DISK, VIDEO_DISK_FULL,
-    VIDEO_DISK_LIMIT,
+    ACCOUNT_LIMIT, ACCOUNT_USED, ADMISSION_FULL, ADMISSION_REJECTED, MEMORY_LIMIT, MEMORY_STORED,
+    VIDEO_DISK, VIDEO_DISK_FULL, VIDEO_DISK_LIMIT,
 };
 
 pub(super) fn collect(admission: &Admission, watched: &Watched, page: &mut Page) {
@@ -23,6 +23,27 @@ pub(super) fn collect(admission: &Admission, watched: &Watched, page: &mut Page)
     page.gauge(&MEMORY_STORED, [], stored);
     if let Some(limit) = limit {
         page.gauge(&MEMORY_LIMIT, [], limit);
+    }
+}
+
+/// Accounts with metrics, eight series each. Those nearest to a limit are chosen.
+const ACCOUNTS_MAX: usize = 1_000;
+
+pub(super) fn collect_accounts(accounts: &Accounts, page: &mut Page) {
+    let ids = accounts.active().into_iter();
+    let mut all = Vec::from_iter(ids.map(|id| (accounts.usage(&id), id)));
+    all.sort_by_key(|(uses, _)| {
+        let percents = uses.iter().filter_map(|it| Some(it.used * 100 / it.limit?.max(1)));
+        std::cmp::Reverse(percents.max())
+    });
+    for (uses, id) in all.iter().take(ACCOUNTS_MAX) {
+        for it in uses {
+            let labels = || [id.clone().into(), it.name.name().into()];
+            page.gauge(&ACCOUNT_USED, labels(), it.used);
+            if let Some(limit) = it.limit {
+                page.gauge(&ACCOUNT_LIMIT, labels(), limit);
+            }
+        }
     }
 }
 

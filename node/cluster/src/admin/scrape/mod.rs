@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use node_core::admission::{Admission, Watched};
+use node_core::admission::{Accounts, Admission, Watched};
 use node_core::clock::AgreedClock;
 use node_core::config::{ApiTls, Limits};
 use node_core::journal::Journal;
@@ -86,6 +86,8 @@ pub struct Sources {
     pub clock: Arc<AgreedClock>,
     /// Admission control.
     pub admission: Arc<Admission>,
+    /// The accounts' use and limits.
+    pub accounts: Arc<Accounts>,
     /// The measurements that admission control uses.
     pub watched: Watched,
     /// The replicas.
@@ -140,6 +142,7 @@ impl Sources {
             page.gauge(&API_CERTIFICATE_EXPIRY, [], Duration::from_millis(expiry.0));
         }
         admission::collect(&self.admission, &self.watched, &mut page);
+        admission::collect_accounts(&self.accounts, &mut page);
         clock::collect(self.clock.standing(), &mut page);
         let usage = self.env.host.process();
         process::collect_threads(&self.env, &mut page);

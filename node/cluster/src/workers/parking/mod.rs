@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::StreamExt;
+use node_core::admission::Accounts;
 use node_core::routing::catalog::{CatalogView, rank};
 use node_core::workers::frame::{Guard, Sweep};
 use raft::command::catalog::{ResourceKey, ResourceType};
@@ -32,6 +33,9 @@ const OPENED_MAX: usize = 64;
 /// be reachable but unable to open it.
 const TURN_MS: u64 = 60_000;
 
+/// A group is parked this many times sooner if others wait for its room.
+const HASTE: u32 = 15;
+
 /// The worker that parks and reopens groups.
 pub(crate) struct Parking {
     /// This node's replicas.
@@ -42,6 +46,8 @@ pub(crate) struct Parking {
     pub env: Env,
     /// Shows which groups have pending work.
     pub catalog: Arc<CatalogView>,
+    /// Shows whether there is room for open replicas.
+    pub accounts: Arc<Accounts>,
     /// How long an idle group stays open.
     pub after: Duration,
 }
@@ -73,14 +79,27 @@ impl Parking {
         loop {
             interval.tick().await;
             let unused = candidates.unused(&self.groups, self.after).into_iter();
-            let idle = unused.filter(|group| self.is_idle(group));
-            let parked = futures::stream::iter(idle).map(async |group| {
+            let unused = unused.map(|group| (group, self.after)).chain(self.in_the_way());
+            let idle = unused.filter(|(group, after)| self.is_idle(group, *after));
+            let parked = futures::stream::iter(idle).map(async |(group, _)| {
                 if guard.run(group.id(), self.groups.park(&group)).await == Some(true) {
                     tracing::debug!(group = %group.id(), "parked a group that nobody uses");
                 }
             });
             parked.buffer_unordered(AT_ONCE_MAX).collect::<()>().await;
         }
+    }
+
+    /// The groups that are parked early, each with its idle time.
+    fn in_the_way(&self) -> Vec<(Arc<Group>, Duration)> {
+        let Some(is_crowded) = self.accounts.crowded() else {
+            return Vec::new();
+        };
+        let early = self.after / HASTE..self.after;
+        let mut groups = self.groups.list();
+        groups.retain(|it| it.leadership().leads && early.contains(&it.unused_for()));
+        groups.retain(|it| it.id() != GroupId::CATALOG && is_crowded(it.id()));
+        groups.into_iter().map(|group| (group, early.start)).collect()
     }
 
     /// Parked groups with expired or due messages that this node should open.
@@ -93,12 +112,12 @@ impl Parking {
         };
         let overdue = self.groups.overdue(now).into_iter();
         let mine = overdue.filter(|(since, id)| is_mine(*since, *id));
-        mine.map(|(_, id)| id).take(OPENED_MAX).collect()
+        mine.map(|(_, id)| id).filter(|id| self.accounts.may_open(*id)).take(OPENED_MAX).collect()
     }
 
     /// A client may have used it while other groups were parked.
-    fn is_idle(&self, group: &Group) -> bool {
-        group.unused_for() >= self.after && group.leads_with_lease() && self.has_no_work(group)
+    fn is_idle(&self, group: &Group, after: Duration) -> bool {
+        group.unused_for() >= after && group.leads_with_lease() && self.has_no_work(group)
     }
 
     fn has_no_work(&self, group: &Group) -> bool {

@@ -13,9 +13,8 @@ use bytes::{Bytes, BytesMut};
 use http_body_util::BodyExt;
 use hyper::body::{Body, Incoming};
 use parking_lot::Mutex;
+use raft::env::Share;
 use tokio::time::Instant;
-
-use crate::admission::bodies::Share;
 
 /// How long a client may take to send a body, and how long it may pause.
 const BODY_TIMEOUT: Duration = Duration::from_secs(60);
@@ -38,7 +37,7 @@ pub(super) enum BodyError {
 pub(super) async fn read(
     body: &mut Incoming,
     bytes_max: usize,
-    share: &mut Share<'_>,
+    share: &mut Share,
 ) -> Result<Bytes, BodyError> {
     if body.size_hint().lower() > bytes_max as u64 {
         return Err(BodyError::TooLong);
@@ -58,7 +57,7 @@ pub(super) async fn read(
         if first.len() + whole.len() + data.len() > bytes_max {
             return Err(BodyError::TooLong);
         }
-        if !share.grow(data.len()) {
+        if !share.grow_soon(data.len()).await {
             return Err(BodyError::NoRoom);
         }
         // Most bodies come in one piece, which is not copied.

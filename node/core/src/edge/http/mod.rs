@@ -11,11 +11,11 @@ use futures::future::BoxFuture;
 use http::request::Parts;
 use http::{Request, Response};
 use hyper::body::{Body as _, Incoming};
+use parking_lot::Mutex;
+use raft::env::{Connection, RateLimiter, Share};
 use raft::planted::{Bug, planted};
-use tokio::sync::Semaphore;
 use tokio::time::Instant;
 
-use crate::admission::bodies::{BodyBudget, Share};
 use crate::config::Config;
 use crate::metrics::Requests;
 use crate::service::{
@@ -23,6 +23,7 @@ use crate::service::{
 };
 
 mod body;
+mod callers;
 pub(crate) mod cors;
 pub(crate) mod early;
 mod gate;
@@ -35,6 +36,7 @@ mod two_way;
 use body::BodyError;
 pub use gate::Gate;
 pub use port::Port;
+pub use reply::held;
 pub use serve::{Stop, converse, serve};
 
 /// The operation label in metrics for a request that names no operation.
@@ -47,8 +49,8 @@ pub struct Frontend {
     gate: Gate,
     may_serve: Box<dyn Fn() -> bool + Send + Sync>,
     metrics: Arc<Requests>,
-    requests: Semaphore,
-    bodies: Arc<BodyBudget>,
+    /// Paces the answers to unverified connections.
+    strangers: Mutex<RateLimiter>,
     stop: Stop,
 }
 
@@ -63,18 +65,13 @@ impl Frontend {
         config: &Config,
         stop: Stop,
     ) -> Frontend {
-        let backend = services.backend();
-        let limits = backend.limits;
-        let memory = config.marks.memory_limit_bytes;
-        let memory = memory.or_else(|| backend.env.host.memory_limit());
         Frontend {
             registry,
             services,
             gate: Gate::of_api(config),
             may_serve,
             metrics,
-            requests: Semaphore::new(limits.requests),
-            bodies: Arc::new(BodyBudget::within(limits.bodies_bytes, memory)),
+            strangers: Mutex::default(),
             stop,
         }
     }
@@ -106,6 +103,7 @@ impl Frontend {
         let _started = self.metrics.started();
         let request_id = service::random_id(&self.services.backend().env).to_string();
         let (head, body) = request.into_parts();
+        let connection = self.connection(&head);
         let mut simple = match self.gate.check(&head) {
             Ok(()) => cors::preflight(&head, &request_id),
             Err(error) => Some(self.registry.framing_of(&head).fail(&error, &request_id)),
@@ -116,15 +114,11 @@ impl Frontend {
             simple = Some(responding.await);
         }
         let answered = match simple {
-            Some(mut response) => {
-                // An unread body ends the connection, so the client must not reuse it.
-                if !hyper::body::Body::is_end_stream(&body) {
-                    early::close(&mut response, head.version);
-                    early::drain(body);
-                }
-                Answered::unknown(response)
-            }
-            None => self.answer_call(&head, body, &request_id).await,
+            Some(response) => Answered {
+                unread: Some(body).filter(|it| !it.is_end_stream()),
+                ..Answered::unknown(response)
+            },
+            None => self.answer_call(&head, body, connection, &request_id).await,
         };
         let mut response = answered.response;
         let failure = response.extensions().get::<&'static ErrorSpec>();
@@ -139,20 +133,39 @@ impl Frontend {
             response.extensions_mut().insert(relay::FailedOperation(answered.operation));
         }
         cors::share(&mut response, &head, &self.gate);
+        if !connection.is_verified() {
+            let has_succeeded = answered.operation != UNKNOWN && response.status().is_success();
+            Box::pin(self.pace(has_succeeded, connection)).await;
+        }
+        // This comes last, because reading the body before the response sends `100 Continue`.
+        if let Some(body) = answered.unread {
+            early::close(&mut response, head.version);
+            early::drain(body);
+        }
         response
     }
 
-    async fn answer_call(&self, head: &Parts, mut body: Incoming, request_id: &str) -> Answered {
+    async fn answer_call(
+        &self,
+        head: &Parts,
+        mut body: Incoming,
+        connection: &Connection,
+        request_id: &str,
+    ) -> Answered {
         if let Some(service) = self.services.streaming(head) {
-            return Box::pin(self.answer_streamed(service, head, body, request_id)).await;
+            return Box::pin(self.answer_streamed(service, head, body, connection, request_id))
+                .await;
         }
-        let mut share = self.bodies.share();
-        let unread = match body::read(&mut body, self.body_bytes_max(head), &mut share).await {
-            Ok(whole) => return self.answer_whole(head, whole, share, request_id).await,
+        let mut share = self.share(head, &body, connection);
+        let bytes_max = self.body_bytes_max(head).min(share.bytes_max());
+        let unread = match body::read(&mut body, bytes_max, &mut share).await {
+            Ok(whole) => {
+                return self.answer_whole(head, whole, share, connection, request_id).await;
+            }
             Err(unread) => unread,
         };
         let error = match unread {
-            BodyError::TooLong => error::request_too_large(self.body_bytes_max(head)),
+            BodyError::TooLong => error::request_too_large(bytes_max),
             BodyError::TooSlow => error::request_timeout(),
             BodyError::NoRoom => {
                 self.metrics.rejected();
@@ -167,6 +180,7 @@ impl Frontend {
         service: &dyn StreamingService,
         head: &Parts,
         body: Incoming,
+        connection: &Connection,
         request_id: &str,
     ) -> Answered {
         if !(self.may_serve)() {
@@ -181,7 +195,8 @@ impl Frontend {
             head,
             request_id,
             services: &self.services,
-            bodies: &self.bodies,
+            connection,
+            turn: OnceLock::new(),
             operation: OnceLock::new(),
             reader: Default::default(),
         };
@@ -195,13 +210,11 @@ impl Frontend {
             }
             None => lent.take_back(),
         };
-        if rest.is_some() || skips_continue {
+        if skips_continue {
             early::close(&mut response, head.version);
         }
-        if let Some(rest) = rest {
-            early::drain(rest);
-        }
         Answered {
+            unread: rest,
             operation: arrival.operation.get().unwrap_or(&UNKNOWN),
             ..Answered::unknown(response)
         }
@@ -219,26 +232,24 @@ impl Frontend {
         &self,
         head: &Parts,
         body: Bytes,
-        mut share: Share<'_>,
+        mut share: Share,
+        connection: &Connection,
         request_id: &str,
     ) -> Answered {
-        let (mut call, invocation) = match self.recognise(head, body.clone(), &mut share) {
+        let bytes_max = self.inflated_bytes_max(head, &body).await;
+        let (mut call, invocation) = match self.recognise(head, body.clone(), bytes_max, &mut share)
+        {
             Ok(recognised) => recognised,
             Err(rejected) => return Answered::unknown(rejected.respond(request_id)),
         };
         let operation = call.operation.0.name;
-        let at_once = |response| Answered { operation, response, waited: Duration::ZERO };
+        let at_once =
+            |response| Answered { operation, response, waited: Duration::ZERO, unread: None };
         if !(self.may_serve)() {
             return at_once(call.fail(&error::service_unavailable(), request_id));
         }
         let Some(service) = self.services.of(call.framing.service) else {
             return at_once(call.fail(&error::internal_failure(), request_id));
-        };
-        // A receive holds no permit: waiting polls have a bound of their own.
-        let permit = (!service.may_wait(operation)).then(|| self.requests.try_acquire());
-        let Ok(_permit) = permit.transpose() else {
-            self.metrics.rejected();
-            return at_once(call.fail(&call.framing.throttled(), request_id));
         };
         let authenticated =
             self.services.authenticate(service, &mut call, head, Proof::Body(&body), request_id);
@@ -247,6 +258,14 @@ impl Frontend {
             Err(error) => return at_once(call.fail(&error, request_id)),
         };
         drop(body);
+        let admitted = self.services.admit(service, &call, &requester, connection, &mut share);
+        let _turn = match admitted.await {
+            Ok(turn) => turn,
+            Err(error) => {
+                self.metrics.rejected();
+                return at_once(call.fail(&error, request_id));
+            }
+        };
         let mut request = service::Request {
             backend: self.services.backend(),
             services: &self.services,
@@ -261,8 +280,8 @@ impl Frontend {
             waited: Waited::default(),
             body: share,
         };
-        let response = self.dispatch(&mut request).await;
-        Answered { operation, response, waited: request.waited.total() }
+        let response = self.dispatch(&mut request, connection).await;
+        Answered { operation, response, waited: request.waited.total(), unread: None }
     }
 
     /// Decompresses the body, and finds the call and its idempotency key.
@@ -270,10 +289,11 @@ impl Frontend {
         &self,
         head: &Parts,
         body: Bytes,
-        share: &mut Share<'_>,
+        bytes_max: usize,
+        share: &mut Share,
     ) -> Result<(Call, Bytes), Rejected> {
         let sent = body.len();
-        let body = self.registry.decompress(head, body, self.body_bytes_max(head))?;
+        let body = self.registry.decompress(head, body, bytes_max)?;
         if !share.grow(body.len().saturating_sub(sent)) {
             self.metrics.rejected();
             let framing = self.registry.framing_of(head);
@@ -292,13 +312,17 @@ impl Frontend {
     }
 
     /// Runs the operation, and reserves memory for its response.
-    async fn dispatch(&self, request: &mut service::Request<'_>) -> Response<Body> {
+    async fn dispatch(
+        &self,
+        request: &mut service::Request<'_>,
+        connection: &Connection,
+    ) -> Response<Body> {
         request.bind_invocation();
         request.management = ManagementCall::begin(request);
         let response = request.addressee.dispatch(request).await;
         request.body.release();
         request.finish(&response);
-        reply::hold(response, &self.bodies).unwrap_or_else(|| {
+        reply::hold(response, connection).unwrap_or_else(|| {
             self.metrics.rejected();
             request.call.fail(&request.call.framing.throttled(), request.request_id)
         })
@@ -306,10 +330,8 @@ impl Frontend {
 
     /// Answers a request whose body was not read to its end.
     fn reject(&self, head: &Parts, body: Incoming, error: &ApiError, request_id: &str) -> Answered {
-        let mut response = self.registry.framing_of(head).fail(error, request_id);
-        early::close(&mut response, head.version);
-        early::drain(body);
-        Answered::unknown(response)
+        let response = self.registry.framing_of(head).fail(error, request_id);
+        Answered { unread: Some(body), ..Answered::unknown(response) }
     }
 }
 
@@ -334,11 +356,13 @@ struct Answered {
     operation: &'static str,
     response: Response<Body>,
     waited: Duration,
+    /// The rest of the body. It ends the connection, so the client must not reuse that.
+    unread: Option<Incoming>,
 }
 
 impl Answered {
     /// The response to a request that names no operation.
     fn unknown(response: Response<Body>) -> Answered {
-        Answered { operation: UNKNOWN, response, waited: Duration::ZERO }
+        Answered { operation: UNKNOWN, response, waited: Duration::ZERO, unread: None }
     }
 }

@@ -48,11 +48,12 @@ impl Opening {
         let Some(tls) = tls else {
             return Some((accepted, Scheme::Http));
         };
-        let crowd = accepted.eviction_signal();
+        let (crowd, memory) = (accepted.eviction_signal(), accepted.connection().clone());
         let first = tokio::select! {
             // A client that has sent data is not evicted.
             biased;
             first = accepted.first_byte() => first.ok()??,
+            () = memory.eviction().cancelled() => return None,
             () = stop.drain.cancelled() => return None,
             // A failing node stops without draining.
             () = stop.end.cancelled() => return None,

@@ -1,34 +1,53 @@
-//! Replies count against the body budget until they are written.
+//! Replies count towards their connection until they are written.
 
 use std::future::ready;
-use std::sync::Arc;
 
 use api_wire::protocol::Body;
+use bytes::Bytes;
 use futures::StreamExt;
 use http::Response;
+use raft::env::{Charge, Connection};
 
-use crate::admission::bodies::{BodyBudget, Resident};
+use crate::service::Resident;
 
-/// The response with its body counted. `None` if the body is large and there is no room for it.
+/// The response with its body counted. `None` if there is no room for it.
 ///
 /// An event stream ends before an event that does not fit. Its client subscribes again from the
 /// last event that it received.
-pub(super) fn hold(response: Response<Body>, room: &Arc<BodyBudget>) -> Option<Response<Body>> {
+pub(super) fn hold(response: Response<Body>, connection: &Connection) -> Option<Response<Body>> {
     let (head, body) = response.into_parts();
     let body = match body {
-        Body::Whole(bytes) => Body::Whole(room.hold(bytes)?),
+        Body::Whole(bytes) => Body::Whole(held(bytes, connection)?),
         Body::Events(events) => {
-            let held = events.scan(room.clone(), |room, event| ready(room.hold(event)));
-            Body::Events(Box::pin(held))
+            let hold = |connection: &mut Connection, event| ready(held(event, connection));
+            Body::Events(Box::pin(events.scan(connection.clone(), hold)))
         }
         Body::Stream(pieces) => match head.extensions.get() {
             Some(&Resident(bytes)) => {
-                let counted = room.count_reply(bytes)?;
-                Body::Stream(pieces.scan(counted, |_, piece| ready(Some(piece))).boxed())
+                let charge = connection.charge_reply(bytes)?;
+                Body::Stream(pieces.scan(charge, |_, piece| ready(Some(piece))).boxed())
             }
             // Its service bounds the number of transfers.
             None => Body::Stream(pieces),
         },
     };
     Some(Response::from_parts(head, body))
+}
+
+/// Counts a reply until its last slice is dropped, which is when it has been written. `None` if
+/// there is no room for it.
+pub fn held(reply: Bytes, connection: &Connection) -> Option<Bytes> {
+    let _charge = connection.charge_reply(reply.len())?;
+    Some(Bytes::from_owner(HeldReply { reply, _charge }))
+}
+
+struct HeldReply {
+    reply: Bytes,
+    _charge: Charge,
+}
+
+impl AsRef<[u8]> for HeldReply {
+    fn as_ref(&self) -> &[u8] {
+        &self.reply
+    }
 }

@@ -193,10 +193,8 @@ impl CatalogView {
 pub fn enters(epoch: u64) -> Option<Arc<Prelude>> {
     let enter = move |machine: &Machine| match machine.as_catalog() {
         Some(catalog) if catalog.epoch() < epoch => {
-            let command = CatalogCommand {
-                invocation: Bytes::new(),
-                op: Some(CatalogOp::EnterEpoch(EnterEpoch { epoch })),
-            };
+            let command =
+                CatalogCommand::new(Bytes::new(), CatalogOp::EnterEpoch(EnterEpoch { epoch }));
             vec![command.encode_to_vec().into()]
         }
         _ => Vec::new(),

@@ -23,6 +23,7 @@ use tokio::time::Instant;
 
 use super::catalog::CatalogView;
 use super::local::{Done, Local};
+use crate::admission::Accounts;
 use crate::config::Limits;
 use outages::Outages;
 use target::Broken;
@@ -109,6 +110,11 @@ impl Router {
             outages: Outages::default(),
             hints: Mutex::default(),
         })
+    }
+
+    /// The accounts' use and limits.
+    pub fn accounts(&self) -> &Arc<Accounts> {
+        &self.local.accounts
     }
 
     /// Gives the router its view of the catalog.

@@ -174,6 +174,7 @@ impl Question for Wake {
     async fn answer(self, admin: &Admin) -> Option<()> {
         let (groups, id) = (&admin.backend.groups, GroupId(self.0));
         if groups.get(id).is_none() {
+            admin.backend.router.accounts().may_open(id).then_some(())?;
             groups.wake(id).await?.lead_or_follow(ELECTION_TIMEOUT).await.ok()?;
         }
         Some(())

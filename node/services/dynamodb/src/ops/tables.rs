@@ -57,7 +57,14 @@ pub(super) async fn delete_table(
             "Resource cannot be deleted as it is currently protected against deletion. Disable deletion protection first.",
         ));
     }
-    let description = table_description(context, &table).await?;
+    // A table must be deletable even if there is no room to open its replica.
+    let contents = match contents(context, &table).await {
+        Err(error) if error.is(context.call.framing.throttled().spec()) => {
+            Contents { items: 0, bytes: 0 }
+        }
+        contents => contents?,
+    };
+    let description = described(&table, contents);
     let delete = CatalogOp::DeleteResource(table_key(&input.table));
     match context.catalog_answer(delete).await? {
         CatalogAnswer::Done(_) => {
@@ -82,11 +89,18 @@ pub(super) async fn describe_table(
 
 /// Builds a table's API description.
 async fn table_description(context: &Context<'_>, table: &Known) -> Result<TableDescription> {
+    Ok(described(table, contents(context, table).await?))
+}
+
+async fn contents(context: &Context<'_>, table: &Known) -> Result<Contents> {
     let nothing = ListItems { first: vec![0; 16].into(), last: vec![0; 16].into(), max: 0 };
     let found = find_items(context, &table.view, ItemsOp::List(nothing)).await?;
-    let contents = Contents { items: found.count, bytes: found.bytes };
+    Ok(Contents { items: found.count, bytes: found.bytes })
+}
+
+fn described(table: &Known, contents: Contents) -> TableDescription {
     let (settings, created) = (table.settings.clone(), table.view.record.created_ms);
-    Ok(TableDescription::new(&table.table, settings, created, contents))
+    TableDescription::new(&table.table, settings, created, contents)
 }
 
 pub(super) async fn list_tables(

@@ -64,6 +64,8 @@ pub(super) fn error(rejection: &CatalogRejection) -> ApiError {
         | RejectionReason::NoSuchGroup
         | RejectionReason::GroupChanged
         | RejectionReason::BadPlacement
+        | RejectionReason::AccountFull
+        | RejectionReason::CatalogFull
         | RejectionReason::RecordTooLarge
         | RejectionReason::OverQuota
         | RejectionReason::NodeBelowLevel

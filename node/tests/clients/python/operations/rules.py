@@ -21,6 +21,7 @@ _OF_RUNNERS.add("kinesisanalytics:RunnerHeartbeat")
 
 FOR_EVERYONE = {"sts:GetCallerIdentity", "sts:GetSessionToken", "sts:AssumeRoleWithWebIdentity"}
 FOR_CLUSTER_ROOT = {"iam:CreateAccount", "iam:ListAccounts", "iam:ResetAccountRootKeys", *_OF_RUNNERS}
+FOR_CLUSTER_ROOT |= {"iam:GetAccountLimits", "iam:SetAccountLimit"}
 FOR_APPLICATIONS = {"kinesisanalytics:PutApplicationLogs", "kinesisanalytics:ReadApplicationCode"}
 TELLS_ACCOUNT = {"sts:GetAccessKeyInfo"}
 
@@ -99,6 +100,9 @@ def is_read(name):
 
 
 def lasting(document):
+    if "Limits" in document:
+        # Every call adds to the account's use.
+        return {limit["Name"]: limit.get("Limit") for limit in document["Limits"]}
     return {member: value for member, value in document.items() if member not in _FLEETING}
 
 

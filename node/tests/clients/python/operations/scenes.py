@@ -417,6 +417,7 @@ class Iam(Scene):
         self.special.update(
             CreateOpenIDConnectProvider={"Url": "https://new.example"},
             ListAccounts={"MaxItems": 1000},
+            SetAccountLimit={"Name": "open-replicas", "Limit": 77},
             UpdateAssumeRolePolicy={"PolicyDocument": trust("1" * 12)},
         )
 

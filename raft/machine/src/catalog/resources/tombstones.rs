@@ -17,9 +17,19 @@ const SPAN: Millis = Millis(60 * 1000);
 pub(in crate::catalog) struct Tombstones {
     by_key: BTreeMap<ResourceKey, Millis>,
     by_time: BTreeSet<(Millis, ResourceKey)>,
+    /// The number of names of each account. No entry is zero.
+    by_account: BTreeMap<String, u64>,
 }
 
 impl Tombstones {
+    pub(super) fn len(&self) -> u64 {
+        self.by_key.len() as u64
+    }
+
+    pub(super) fn len_of(&self, account: &str) -> u64 {
+        self.by_account.get(account).copied().unwrap_or(0)
+    }
+
     /// Whether a name may not be used again yet.
     pub(in crate::catalog) fn contains(&self, key: &ResourceKey) -> bool {
         key.resource_type() != ResourceType::Stream && self.by_key.contains_key(key)
@@ -47,6 +57,8 @@ impl Tombstones {
     pub(in crate::catalog) fn insert(&mut self, key: ResourceKey, deleted: Millis) {
         if let Some(before) = self.by_key.insert(key.clone(), deleted) {
             self.by_time.remove(&(before, key.clone()));
+        } else {
+            *self.by_account.entry(key.account.clone()).or_default() += 1;
         }
         self.by_time.insert((deleted, key));
     }
@@ -57,6 +69,10 @@ impl Tombstones {
         while self.by_time.first().is_some_and(|(deleted, _)| deleted.after(SPAN) <= now) {
             if let Some((_, key)) = self.by_time.pop_first() {
                 self.by_key.remove(&key);
+                match self.len_of(&key.account) {
+                    0 | 1 => self.by_account.remove(&key.account),
+                    names => self.by_account.insert(key.account.clone(), names - 1),
+                };
                 expired.push(key);
             }
         }

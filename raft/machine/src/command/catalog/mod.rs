@@ -9,6 +9,7 @@ use super::cluster::{
 use super::move_tasks::{CancelMoveTask, ReportMoveTask, StartMoveTask};
 use crate::command::move_tasks::MoveTask;
 
+mod accounts;
 mod lineage;
 mod quotas;
 mod records;
@@ -18,6 +19,7 @@ mod streams;
 mod targets;
 mod transaction;
 
+pub use accounts::{AccountLimit, CLUSTER_ACCOUNT, CatalogRoom};
 pub use lineage::Lineage;
 pub use quotas::{Quota, QuotaExceeded, RECORD_BYTES_MAX};
 pub use records::{GroupRecord, Growth, NodeRecord, ResourceKey, ResourceRecord, ResourceType};
@@ -42,6 +44,9 @@ pub struct CatalogCommand {
                 31, 32, 33, 40"
     )]
     pub op: Option<CatalogOp>,
+    /// How far the operation may grow the catalog. Without it, there is no bound.
+    #[prost(message, optional, tag = "50")]
+    pub room: Option<CatalogRoom>,
 }
 
 /// The operations of the catalog.
@@ -246,4 +251,8 @@ pub enum RejectionReason {
     RecordTooLarge = 50,
     /// The resource `subject` would take its account over a quota.
     OverQuota = 51,
+    /// The account `subject` would exceed its limit of catalog bytes.
+    AccountFull = 52,
+    /// The nodes have no memory for a larger catalog.
+    CatalogFull = 53,
 }

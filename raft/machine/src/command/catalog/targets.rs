@@ -7,7 +7,7 @@ use super::{CatalogCommand, CatalogOp};
 
 impl CatalogCommand {
     pub fn new(invocation: Bytes, op: CatalogOp) -> CatalogCommand {
-        CatalogCommand { invocation, op: Some(op) }
+        CatalogCommand { invocation, op: Some(op), room: None }
     }
 
     /// The operation. `None` if its resource has an unknown type, which would decode as a queue.

@@ -62,7 +62,7 @@ impl Script {
     }
 
     fn perform(&mut self, invocation: Bytes, op: CatalogOp) -> Vec<String> {
-        let command = CatalogCommand { invocation, op: Some(op) };
+        let command = CatalogCommand::new(invocation, op);
         let reply = apply(&mut self.machine, self.now, command.encode_to_vec());
         let told = match reply.message::<CatalogReply>() {
             Some(CatalogReply { answer: Some(answer) }) => tell(answer.clone()),

@@ -1,5 +1,5 @@
-//! Serves HTTP connections by the same rules on every port of a node. It limits their number, and
-//! closes those that are idle or do not read their replies.
+//! Serves HTTP connections by the same rules on every port of a node. It counts their streams in
+//! the port's budget, and closes those that are idle, evicted or do not read their replies.
 
 use std::convert::Infallible;
 use std::future::poll_fn;
@@ -13,12 +13,13 @@ use api_wire::endpoint::Scheme;
 use bytes::Bytes;
 use futures::FutureExt;
 use futures::future::select;
-use http::{Request, Response};
+use http::{Request, Response, Version};
 use hyper::body::{Body, Incoming};
+use hyper::rt::Executor;
 use hyper::service::service_fn;
-use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
+use hyper_util::rt::{TokioIo, TokioTimer};
 use hyper_util::server::conn::auto;
-use raft::env::Accepted;
+use raft::env::{Accepted, BUFFER_BYTES_MAX, Charge, Connection};
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
@@ -38,6 +39,9 @@ const GOODBYE_TIMEOUT: Duration = Duration::from_secs(5);
 const HTTP2_PING_INTERVAL: Duration = Duration::from_secs(20);
 /// Concurrent requests on one HTTP/2 connection.
 const HTTP2_STREAMS_MAX: u32 = 256;
+/// The memory of such a request, and of each of its header fields beside the text.
+const STREAM_BYTES: usize = 8 << 10;
+const FIELD_BYTES: usize = 128;
 
 /// The two stages of shutdown.
 #[derive(Clone)]
@@ -84,7 +88,8 @@ where
     converse(accepted, stop, answer).await;
 }
 
-/// Serves one connection until it ends or must be closed.
+/// Serves one connection until it ends or must be closed. Requests carry its [`Connection`] as an
+/// extension.
 pub async fn converse<S, F, B>(accepted: Accepted, stop: Stop, answer: S)
 where
     S: Fn(Request<Incoming>) -> F + Send + Sync + 'static,
@@ -93,27 +98,34 @@ where
 {
     let under_way = Arc::new(AtomicUsize::new(0));
     let unwritten = Arc::new(Unwritten::default());
-    let service = service_fn(|request| {
-        let (counted, unwritten) = (Counted::new(&under_way), unwritten.clone());
+    let memory = accepted.connection().clone();
+    let service = service_fn(|mut request| {
+        let (counted, unwritten) = (Counted::new(&under_way, &memory, &request), unwritten.clone());
+        request.extensions_mut().insert(memory.clone());
         // An `async` block would hold the future twice: as its capture, and while it awaits it.
         answer(request).map(move |answer| {
             Ok::<_, Infallible>(answer.map(|body| Outgoing::new(body, counted, unwritten)))
         })
     });
-    let server = server();
+    let server = server(memory.eviction());
     let crowd = accepted.eviction_signal();
     let mut connection = pin!(server.serve_connection(TokioIo::new(accepted), service));
     // Resetting a timer is cheaper than creating one after each request.
-    let (mut overdue, mut crowded) = (pin!(sleep(IDLE_TIMEOUT)), pin!(crowd.evicted()));
+    let room_needed = || async {
+        select(pin!(crowd.evicted()), pin!(memory.crowded())).await;
+    };
+    let (mut overdue, mut crowded) = (pin!(sleep(IDLE_TIMEOUT)), pin!(room_needed()));
     let (mut is_idle, mut is_ending) = (true, false);
     let (mut end, mut drain) = (pin!(stop.end.cancelled()), pin!(stop.drain.cancelled()));
-    let mut stalled = pin!(unwritten.stalled());
+    let (mut stalled, mut evicted) =
+        (pin!(unwritten.stalled()), pin!(memory.eviction().cancelled()));
     let ended = loop {
         tokio::select! {
             // Poll the connection first: only then do we know whether it is idle.
             biased;
             ended = connection.as_mut() => break ended,
             () = end.as_mut() => return,
+            () = evicted.as_mut() => return,
             () = stalled.as_mut(), if !is_idle || !unwritten.is_empty() => {
                 tracing::debug!("closing the connection of a client that does not read");
                 return;
@@ -122,7 +134,7 @@ where
                 is_idle = !is_idle;
                 if is_idle {
                     overdue.as_mut().reset(Instant::now() + IDLE_TIMEOUT);
-                    crowded.set(crowd.evicted());
+                    crowded.set(room_needed());
                 }
             }
             _ = select(crowded.as_mut(), overdue.as_mut()), if is_idle => {
@@ -132,7 +144,7 @@ where
                 is_ending = true;
                 connection.as_mut().graceful_shutdown();
                 overdue.as_mut().reset(Instant::now() + GOODBYE_TIMEOUT);
-                crowded.set(crowd.evicted());
+                crowded.set(room_needed());
             }
             () = drain.as_mut(), if !is_ending => {
                 is_ending = true;
@@ -145,10 +157,10 @@ where
     }
 }
 
-fn server() -> auto::Builder<TokioExecutor> {
-    let mut server = auto::Builder::new(TokioExecutor::new());
+fn server(eviction: &CancellationToken) -> auto::Builder<Streams> {
+    let mut server = auto::Builder::new(Streams(eviction.clone()));
     // hyper's `pipeline_flush` stays off: it copies replies into a buffer that has no bound.
-    server.http1().timer(TokioTimer::new());
+    server.http1().timer(TokioTimer::new()).max_buf_size(BUFFER_BYTES_MAX);
     // `IDLE_TIMEOUT` also covers request heads.
     server.http1().header_read_timeout(None::<Duration>);
     server
@@ -169,19 +181,51 @@ async fn becomes(under_way: &AtomicUsize, idle: bool) {
     .await;
 }
 
+/// Runs the streams of an HTTP/2 connection until it is evicted. hyper starts all streams that have
+/// arrived before it returns, so each one must be dropped here.
+#[derive(Clone)]
+struct Streams(CancellationToken);
+
+impl<F: Future<Output: Send> + Send + 'static> Executor<F> for Streams {
+    fn execute(&self, stream: F) {
+        if !self.0.is_cancelled() {
+            tokio::spawn(stream);
+        }
+    }
+}
+
 /// A request in progress.
-struct Counted(Arc<AtomicUsize>);
+struct Counted {
+    under_way: Arc<AtomicUsize>,
+    memory: Connection,
+    _stream: Option<Charge>,
+}
 
 impl Counted {
-    fn new(under_way: &Arc<AtomicUsize>) -> Counted {
+    /// One byte of HTTP/2 can stand for a whole header field, so its heads count as decoded.
+    fn new(under_way: &Arc<AtomicUsize>, memory: &Connection, head: &Request<Incoming>) -> Counted {
         under_way.fetch_add(1, Ordering::Relaxed);
-        Counted(under_way.clone())
+        let mut stream = None;
+        if head.version() == Version::HTTP_2 {
+            let fields =
+                head.headers().iter().map(|(name, value)| name.as_str().len() + value.len());
+            let path = head.uri().path_and_query().map_or(0, |path| path.as_str().len());
+            let fields: usize = fields.map(|bytes| FIELD_BYTES + bytes).sum();
+            stream = memory.charge(STREAM_BYTES + path + fields);
+            if stream.is_none() {
+                memory.eviction().cancel();
+            }
+        } else {
+            memory.begin_body();
+        }
+        Counted { under_way: under_way.clone(), memory: memory.clone(), _stream: stream }
     }
 }
 
 impl Drop for Counted {
     fn drop(&mut self) {
-        self.0.fetch_sub(1, Ordering::Relaxed);
+        self.under_way.fetch_sub(1, Ordering::Relaxed);
+        self.memory.end_request();
     }
 }
 

@@ -16,8 +16,8 @@ use tokio::time::{Instant, sleep_until};
 
 use super::Counted;
 
-/// How long a piece may wait. hyper queues up to 400 KiB, so a client must read about 16 KiB a
-/// second.
+/// How long a piece may wait. hyper queues up to 400 KiB for HTTP/2, so a client must read about
+/// 16 KiB a second.
 pub(super) const WRITE_TIMEOUT: Duration = Duration::from_secs(30);
 const PIECE_BYTES: usize = 64 << 10;
 

@@ -4,9 +4,10 @@ use api_wire::protocol::Body;
 use futures::{FutureExt, StreamExt, stream};
 use http_body_util::{BodyExt, Empty};
 use hyper::client::conn::{http1, http2};
+use hyper_util::rt::TokioExecutor;
 use parking_lot::Mutex;
 use raft::env::tls::ServerTls;
-use raft::env::{Acceptor, BoxFuture, Listener, Stream};
+use raft::env::{Acceptor, BoxFuture, Budget, Listener, Stream};
 use tokio::io::DuplexStream;
 
 use super::outgoing::WRITE_TIMEOUT;
@@ -36,7 +37,7 @@ impl Listener for Once {
 /// A client's end, and the port that it has connected to.
 fn connected(tls: Option<Arc<ServerTls>>) -> (DuplexStream, Port) {
     let (near, far) = tokio::io::duplex(1 << 10);
-    let acceptor = Acceptor::new(Box::new(Once(Mutex::new(Some(far)))), 1);
+    let acceptor = Acceptor::new(Box::new(Once(Mutex::new(Some(far)))), Budget::new(1, None));
     (near, Port::new(acceptor, tls))
 }
 

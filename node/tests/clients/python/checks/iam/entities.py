@@ -265,6 +265,10 @@ def accounts(account):
     equal([aliases[id] for id in ("0" * 12, account.id, chosen)], [None, None, alias])
     second = account.caller(iam.create_access_key()["AccessKey"])
     equal(second.arn, account.arn("root"))
+    admin.set_account_limit(AccountId=account.id, Name="open-replicas", Limit=77)
+    assert {"Name": "open-replicas", "Used": 0, "Limit": 77} in admin.get_account_limits(AccountId=account.id)["Limits"]
+    fails("InvalidInput", admin.set_account_limit, AccountId=account.id, Name="queues", Limit=1)
+    fails("NoSuchEntity", admin.get_account_limits, AccountId="999999999998")
     equal(account.caller(admin.reset_account_root_keys(AccountId=account.id)).arn, account.arn("root"))
     for old in (iam, second.client("iam")):
         fails("InvalidClientTokenId", old.get_user)

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use prost::Message;
 
 use super::Resources;
+use super::lifecycle::MAX_PARTITIONS;
 use super::update::change;
 use crate::catalog::rejection;
 use crate::command::catalog::{
@@ -15,17 +16,18 @@ use crate::command::catalog::{
     ResourceKey, ResourceRecord,
 };
 
-/// Estimated memory of a record beside its contents: the struct, its keys and its maps' nodes.
-const RECORD_OVERHEAD_BYTES: u64 = 2_048;
-/// The same for each attribute, tag, shard and consumer.
-const PART_OVERHEAD_BYTES: u64 = 100;
+mod memory;
+
+use memory::memory_bytes;
 
 /// Sums over all records. They follow from the records, and are in no row.
 #[derive(Default)]
 pub(in crate::catalog) struct Totals {
     /// By account, region and quota. No entry is zero.
     used: BTreeMap<(String, String, Quota), u64>,
-    pub(in crate::catalog) memory_bytes: u64,
+    memory_bytes: u64,
+    /// The same memory by account. No entry is zero.
+    pub(in crate::catalog) by_account: BTreeMap<String, u64>,
 }
 
 impl Totals {
@@ -35,7 +37,13 @@ impl Totals {
     }
 
     fn update(&mut self, key: &ResourceKey, record: &ResourceRecord, by: fn(u64, u64) -> u64) {
-        self.memory_bytes = by(self.memory_bytes, memory_bytes(record));
+        let (bytes, owner) = (memory_bytes(record), record.owner());
+        self.memory_bytes = by(self.memory_bytes, bytes);
+        match by(self.by_account.get(owner).copied().unwrap_or(0), bytes) {
+            0 => self.by_account.remove(owner),
+            bytes => self.by_account.insert(owner.to_owned(), bytes),
+        };
+        let key = &ResourceKey { account: owner.to_owned(), ..key.clone() };
         for (quota, amount) in record.usage() {
             match by(self.used(key, quota), amount) {
                 0 => self.used.remove(&place(key, quota)),
@@ -59,6 +67,7 @@ impl Resources {
             return Err(rejection(RejectionReason::RecordTooLarge, &key.name));
         }
         let had = before.map(ResourceRecord::usage).unwrap_or_default();
+        let key = &ResourceKey { account: after.owner().to_owned(), ..key.clone() };
         for (quota, amount) in after.usage() {
             let more = amount.saturating_sub(had.get(&quota).copied().unwrap_or(0));
             let used = self.totals.used(key, quota);
@@ -99,6 +108,7 @@ fn grown(before: Option<&ResourceRecord>, op: &CatalogOp) -> Option<ResourceReco
             attributes: create.complete.clone(),
             tags: create.tags.clone(),
             stream: create.stream.clone(),
+            partitions: vec![0; create.partitions.min(MAX_PARTITIONS) as usize],
             ..ResourceRecord::default()
         }),
         CatalogOp::SetAttributes(set) => {
@@ -119,10 +129,18 @@ fn grown(before: Option<&ResourceRecord>, op: &CatalogOp) -> Option<ResourceReco
         }
         // It checks its own records.
         CatalogOp::Transaction(_) => None,
-        // These two have tighter bounds of their own: on the policy's bytes, and on partitions.
-        CatalogOp::AddPermission(_)
-        | CatalogOp::AddPartitions(_)
-        | CatalogOp::DeleteResource(_)
+        CatalogOp::AddPartitions(add) => {
+            let mut after = before?.clone();
+            after.partitions.resize(add.wanted.min(MAX_PARTITIONS) as usize, 0);
+            Some(after)
+        }
+        CatalogOp::AddPermission(add) => {
+            // The statement has about the size of the command.
+            let mut after = before?.clone();
+            after.attributes.insert(String::new(), " ".repeat(add.encoded_len()));
+            Some(after)
+        }
+        CatalogOp::DeleteResource(_)
         | CatalogOp::EndShard(_)
         | CatalogOp::UntagResource(_)
         | CatalogOp::RemovePermission(_)
@@ -151,12 +169,6 @@ pub(super) fn bounded_bytes(record: &ResourceRecord) -> usize {
     let consumers = record.stream.iter().flat_map(|stream| &stream.consumers);
     let others = consumers.map(Message::encoded_len);
     maps.chain(others).chain(record.key.as_ref().map(Message::encoded_len)).sum()
-}
-
-fn memory_bytes(record: &ResourceRecord) -> u64 {
-    let of_stream = record.stream.as_ref().map_or(0, |s| s.shards.len() + s.consumers.len());
-    let parts = record.attributes.len() + record.tags.len() + of_stream;
-    RECORD_OVERHEAD_BYTES + record.encoded_len() as u64 + parts as u64 * PART_OVERHEAD_BYTES
 }
 
 fn place(key: &ResourceKey, quota: Quota) -> (String, String, Quota) {

@@ -1,0 +1,312 @@
+//! Keeps each account within its limits, and the catalog and the open replicas within the memory.
+//!
+//! Each node measures what the accounts take of it (`usage.rs`, `calls.rs`), and the nodes exchange
+//! these reports twice a second. So a limit can be exceeded by what arrives in about two seconds.
+//! Only the limit on catalog bytes is exact, because the catalog itself checks it.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use parking_lot::Mutex;
+use raft::command::catalog::{AccountLimit, CatalogRoom};
+use raft::group::OPEN_BYTES;
+use raft::groups::Groups;
+use raft::peers::pb::{AccountUse, AccountsReport};
+use raft::types::{GroupId, NodeId};
+use tokio::time::Instant;
+
+use super::calls::{Calls, Throttled, Turn};
+use super::limits::{Capacity, DefaultLimits};
+use super::marks;
+use super::usage::{Usage, owner, read};
+
+/// The catalog may take one of this many parts of the smallest node's memory.
+const CATALOG_PARTS: u64 = 5;
+/// A report counts for this long. So does a replica that was allowed to open, and has not.
+const FRESH: Duration = Duration::from_secs(5);
+
+/// The other nodes report within this time what this one has noticed.
+const NEWS: Duration = Duration::from_secs(2);
+
+/// The accounts as one node sees them.
+pub struct Accounts {
+    groups: Arc<Groups>,
+    calls: Calls,
+    /// Whether any node has no room for any account. Sends usually read only this.
+    is_any_full: AtomicBool,
+    /// The catalog is never read under this lock.
+    state: Mutex<State>,
+}
+
+#[derive(Default)]
+struct State {
+    capacity: Capacity,
+    /// The latest report of each node, also of this one. Its accounts are sorted.
+    reports: BTreeMap<NodeId, (Instant, AccountsReport)>,
+    /// The accounts that this node has no room for, and since when.
+    full_since: BTreeMap<String, Instant>,
+    memory_bytes: u64,
+    memory_limit_bytes: Option<u64>,
+    /// The replicas that were allowed to open, and that no measurement has seen yet.
+    opening: BTreeMap<String, BTreeMap<GroupId, Instant>>,
+}
+
+/// An account's use of one limit.
+#[derive(Clone, Copy)]
+pub struct LimitUse {
+    pub name: AccountLimit,
+    /// For open replicas and stored bytes, the use on the node that has the most.
+    pub used: u64,
+    pub limit: Option<u64>,
+}
+
+/// The result of one measurement of this node.
+pub(super) struct Measured<'a> {
+    pub(super) usage: &'a Usage,
+    /// The accounts that may not grow, because they take the most of a nearly full node.
+    pub(super) largest: BTreeSet<Arc<str>>,
+    pub(super) is_memory_full: bool,
+    pub(super) is_overloaded: bool,
+    pub(super) disk_bytes: Option<u64>,
+}
+
+impl Accounts {
+    /// `requests` and `polls` bound the calls in progress of all accounts together.
+    pub fn new(
+        groups: Arc<Groups>,
+        configured: DefaultLimits,
+        requests: usize,
+        polls: usize,
+        memory_limit: Option<u64>,
+    ) -> Arc<Accounts> {
+        let memory_limit = memory_limit.map(marks::for_data);
+        let capacity = Capacity { configured, memory_bytes: memory_limit, disk_bytes: None };
+        let state = State { capacity, memory_limit_bytes: memory_limit, ..State::default() };
+        let (calls, is_any_full) = (Calls::new(requests, polls), AtomicBool::new(false));
+        Arc::new(Accounts { groups, calls, is_any_full, state: Mutex::new(state) })
+    }
+
+    /// Admits a call. The account of an unsigned one is empty.
+    pub(crate) fn enter(&self, id: &str, may_wait: bool, bytes: usize) -> Result<Turn, Throttled> {
+        self.calls.enter(id, may_wait, bytes, || self.calls_here(id))
+    }
+
+    /// The bounds for a command to the catalog. No node may be short of memory.
+    pub(crate) fn catalog_room(&self) -> CatalogRoom {
+        let state = self.state.lock();
+        let total = state.capacity.memory_bytes.map(|all| all / CATALOG_PARTS);
+        CatalogRoom {
+            total_bytes: if state.fresh().any(|(_, it)| it.is_memory_full) {
+                Some(0)
+            } else {
+                total
+            },
+            account_bytes: state.capacity.default_of(AccountLimit::CatalogBytes),
+        }
+    }
+
+    /// Whether a majority of a group's nodes has no room for its account. At first, this node's own
+    /// finding is enough.
+    pub(super) fn is_full(&self, id: GroupId) -> bool {
+        let place = self.is_any_full.load(Ordering::Relaxed).then(|| self.place(id)).flatten();
+        place.is_some_and(|(account, replicas)| {
+            let state = self.state.lock();
+            let full = state.uses(&account).filter(|(n, it)| it.is_full && replicas.contains(&n.0));
+            full.count() * 2 >= replicas.len()
+                || state.full_since.get(&account).is_some_and(|since| since.elapsed() < NEWS)
+        })
+    }
+
+    /// Whether this node may open a parked group, which then opens on its other nodes too. A new
+    /// group needs more free memory than one that has data to deliver.
+    pub fn may_open(&self, id: GroupId) -> bool {
+        let Some((account, replicas)) = self.place(id) else {
+            return true;
+        };
+        let limit = self.limit(&account, AccountLimit::OpenReplicas).unwrap_or(u64::MAX);
+        let is_new = self.groups.last_parked(id).is_none();
+        let mut state = self.state.lock();
+        let of_account = state.opening.get(&account);
+        if of_account.is_some_and(|opening| opening.contains_key(&id)) {
+            return true;
+        }
+        // Each of the other nodes may be opening as many.
+        let expected = |opening: usize| (opening * replicas.len()) as u64;
+        let open = state.open_replicas(&account, self.groups.me());
+        let all = expected(state.opening.values().map(BTreeMap::len).sum());
+        let memory =
+            state.memory_limit_bytes.map(|limit| marks::opening(limit, is_new, open * OPEN_BYTES));
+        let has_room = open + expected(of_account.map_or(0, BTreeMap::len)) < limit
+            && memory.is_none_or(|mark| state.memory_bytes + all * OPEN_BYTES < mark);
+        if has_room {
+            state.opening.entry(account).or_default().insert(id, Instant::now());
+        }
+        has_room
+    }
+
+    /// Tells whether an idle group should be parked early, to make room for others. `None` if no
+    /// group should.
+    pub fn crowded(&self) -> Option<impl Fn(GroupId) -> bool + use<'_>> {
+        let own = self.report();
+        let is_crowded = |it: &AccountUse| {
+            let limit = self.limit(&it.account, AccountLimit::OpenReplicas);
+            limit.is_some_and(|limit| it.open_replicas >= limit - limit / 8)
+        };
+        let crowded = own.accounts.into_iter().filter(is_crowded).map(|it| it.account);
+        let crowded = BTreeSet::from_iter(crowded);
+        (own.is_memory_full || !crowded.is_empty()).then_some(move |id| {
+            own.is_memory_full || self.place(id).is_some_and(|(owner, _)| crowded.contains(&owner))
+        })
+    }
+
+    /// An account's limits, and its use of them in the whole cluster.
+    pub fn usage(&self, account: &str) -> [LimitUse; 4] {
+        let catalog_bytes = read(&self.groups, |catalog| catalog.account_bytes(account));
+        let uses = Vec::from_iter(self.state.lock().uses(account).map(|(_, it)| it.clone()));
+        AccountLimit::ALL.map(|name| {
+            let used = match name {
+                AccountLimit::CatalogBytes => catalog_bytes,
+                AccountLimit::OpenReplicas => uses.iter().map(|it| it.open_replicas).max(),
+                AccountLimit::StoredBytes => uses.iter().map(|it| it.stored_bytes).max(),
+                AccountLimit::CallsPerSecond => {
+                    Some(uses.iter().map(|it| it.calls_per_second).sum())
+                }
+            };
+            LimitUse { name, used: used.unwrap_or(0), limit: self.limit(account, name) }
+        })
+    }
+
+    /// The accounts that have records in the catalog, or that call the cluster.
+    pub fn active(&self) -> BTreeSet<String> {
+        let owners = read(&self.groups, |catalog| catalog.accounts().cloned().collect());
+        let mut ids: BTreeSet<String> = owners.unwrap_or_default();
+        let state = self.state.lock();
+        ids.extend(state.fresh().flat_map(|(_, it)| &it.accounts).map(|it| it.account.clone()));
+        ids.remove("");
+        ids
+    }
+
+    /// This node's report, for the others.
+    pub fn report(&self) -> AccountsReport {
+        let state = self.state.lock();
+        state.reports.get(&self.groups.me()).map(|(_, own)| own.clone()).unwrap_or_default()
+    }
+
+    /// Takes a node's report.
+    pub fn hear(&self, node: NodeId, report: AccountsReport) {
+        let mut state = self.state.lock();
+        state.reports.insert(node, (Instant::now(), report));
+        // A node that is down still counts: it must be able to start again.
+        let limits = state.reports.values().filter_map(|(_, report)| report.memory_limit_bytes);
+        state.capacity.memory_bytes = limits.chain(state.memory_limit_bytes).min();
+        let is_full = state.fresh().any(|(_, report)| report.accounts.iter().any(|it| it.is_full));
+        self.is_any_full.store(is_full, Ordering::Relaxed);
+    }
+
+    /// Makes this node's report from a measurement.
+    pub(super) fn update(&self, measured: &Measured<'_>) {
+        let nodes = read(&self.groups, |catalog| {
+            BTreeSet::from_iter(catalog.nodes().map(|node| NodeId(node.node_id)))
+        });
+        let nodes = nodes.unwrap_or_default();
+        let mut state = self.state.lock();
+        state.reports.retain(|node, _| nodes.contains(node));
+        state.capacity.disk_bytes = measured.disk_bytes;
+        state.memory_bytes = measured.usage.memory_bytes();
+        state.opening.retain(|_, opening| {
+            opening.retain(|id, since| self.groups.get(*id).is_none() && since.elapsed() < FRESH);
+            !opening.is_empty()
+        });
+        let (is_shared, memory_limit_bytes) = (state.is_shared(), state.memory_limit_bytes);
+        drop(state);
+        let rates = self.calls.end_period(measured.is_overloaded && is_shared, nodes.len());
+        let mut uses = BTreeMap::<&str, AccountUse>::new();
+        for (id, taken) in measured.usage.accounts.iter().filter(|(id, _)| !id.is_empty()) {
+            let limit = self.limit(id, AccountLimit::StoredBytes).unwrap_or(u64::MAX);
+            let it = uses.entry(id).or_default();
+            (it.open_replicas, it.stored_bytes) = (taken.open_replicas, taken.stored_bytes);
+            it.is_full = taken.stored_bytes >= limit || measured.largest.contains(id);
+        }
+        self.note_full(uses.iter().filter(|(_, it)| it.is_full).map(|(id, _)| *id));
+        for (id, calls) in &rates {
+            uses.entry(id).or_default().calls_per_second = *calls;
+            self.calls.allow(id, self.calls_here(id));
+        }
+        let accounts = uses.into_iter().map(|(id, it)| AccountUse { account: id.into(), ..it });
+        let (accounts, is_memory_full) = (accounts.collect(), measured.is_memory_full);
+        self.hear(
+            self.groups.me(),
+            AccountsReport { accounts, memory_limit_bytes, is_memory_full },
+        );
+    }
+
+    fn note_full<'a>(&self, accounts: impl Iterator<Item = &'a str>) {
+        let mut state = self.state.lock();
+        let before = std::mem::take(&mut state.full_since);
+        for account in accounts {
+            let since = before.get(account).copied().unwrap_or_else(|| {
+                tracing::warn!(
+                    account,
+                    "this node has no room for an account: it has reached its limit of \
+                     stored-bytes, or the disk or memory is short"
+                );
+                Instant::now()
+            });
+            state.full_since.insert(account.to_owned(), since);
+        }
+    }
+
+    fn limit(&self, account: &str, name: AccountLimit) -> Option<u64> {
+        let capacity = self.state.lock().capacity;
+        read(&self.groups, |catalog| capacity.of(catalog, account, name)).flatten()
+    }
+
+    /// This node's part of an account's calls a second: what the other nodes leave, and at least an
+    /// equal part.
+    fn calls_here(&self, account: &str) -> Option<u64> {
+        let limit = self.limit(account, AccountLimit::CallsPerSecond)?;
+        let state = self.state.lock();
+        let others = state.uses(account).filter(|(node, _)| *node != self.groups.me());
+        let elsewhere: u64 = others.map(|(_, it)| it.calls_per_second).sum();
+        let equal = limit.div_ceil(state.fresh().count().max(1) as u64);
+        Some(limit.saturating_sub(elsewhere).max(equal))
+    }
+
+    /// A group's account and its nodes.
+    fn place(&self, id: GroupId) -> Option<(String, Vec<u64>)> {
+        read(&self.groups, |catalog| {
+            Some((owner(catalog, id)?.to_owned(), catalog.group(id)?.replicas.clone()))
+        })?
+    }
+}
+
+impl State {
+    fn fresh(&self) -> impl Iterator<Item = (NodeId, &AccountsReport)> {
+        let fresh = self.reports.iter().filter(|(_, (at, _))| at.elapsed() < FRESH);
+        fresh.map(|(node, (_, report))| (*node, report))
+    }
+
+    /// What an account takes of each node.
+    fn uses<'a>(&'a self, account: &'a str) -> impl Iterator<Item = (NodeId, &'a AccountUse)> {
+        self.fresh().filter_map(move |(node, report)| {
+            let index = report.accounts.binary_search_by(|it| it.account.as_str().cmp(account));
+            Some((node, &report.accounts[index.ok()?]))
+        })
+    }
+
+    fn open_replicas(&self, account: &str, me: NodeId) -> u64 {
+        let own = self.uses(account).find(|(node, _)| *node == me);
+        own.map_or(0, |(_, it)| it.open_replicas)
+    }
+
+    /// Whether more than one account is calling the cluster.
+    fn is_shared(&self) -> bool {
+        let uses = self.fresh().flat_map(|(_, report)| &report.accounts);
+        let mut calling = uses
+            .filter(|it| it.calls_per_second > 0 && !it.account.is_empty())
+            .map(|it| &it.account);
+        calling.next().is_some_and(|first| calling.any(|other| other != first))
+    }
+}

@@ -1,0 +1,240 @@
+//! Admits calls by account, so that the account which overloads a node is throttled first.
+//!
+//! - An account that has many requests in progress must leave room for the others.
+//! - It has a limit of calls a second.
+//! - While the node cannot keep up and several accounts call, all get the same bound on their work.
+//!   The bound falls until the node keeps up, so it reaches only the busiest accounts.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use parking_lot::Mutex;
+use raft::command::catalog::CLUSTER_ACCOUNT;
+use raft::env::RateLimiter;
+use tokio::time::Instant;
+
+/// An account may use this much of its rate at once.
+const BURST: Duration = Duration::from_secs(1);
+/// An account may have this many times the requests in progress that it leaves free.
+const REQUESTS_FACTOR: usize = 15;
+/// A call is one unit of work, plus one for this many bytes of its body.
+const WORK_BYTES: u64 = 32 << 10;
+/// The bound on work does not fall below this number of units a second.
+const WORK_MIN: u64 = 200;
+
+/// Why a call is throttled.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Throttled {
+    /// Too many are in progress.
+    Concurrency,
+    /// Its account calls too often.
+    Rate,
+}
+
+/// The calls of all accounts to this node.
+#[derive(Clone)]
+pub(super) struct Calls(Arc<Mutex<State>>);
+
+struct State {
+    /// Requests in progress, and long polls. The arrays here are indexed by `may_wait`.
+    limits: [usize; 2],
+    taken: [usize; 2],
+    nodes: usize,
+    accounts: BTreeMap<Arc<str>, Caller>,
+    work_max: Option<u64>,
+    since: Instant,
+}
+
+#[derive(Default)]
+struct Caller {
+    taken: [usize; 2],
+    /// This node's part of the account's calls a second.
+    calls_max: Option<u64>,
+    calls: Rate,
+    work: Rate,
+}
+
+#[derive(Default)]
+struct Rate {
+    limiter: RateLimiter,
+    /// The units since the last period ended.
+    count: u64,
+}
+
+/// A call in progress.
+pub(crate) struct Turn {
+    calls: Calls,
+    account: Arc<str>,
+    kind: usize,
+}
+
+impl Calls {
+    pub(super) fn new(requests: usize, polls: usize) -> Calls {
+        Calls(Arc::new(Mutex::new(State {
+            limits: [requests, polls],
+            taken: [0; 2],
+            nodes: 1,
+            accounts: BTreeMap::new(),
+            work_max: None,
+            since: Instant::now(),
+        })))
+    }
+
+    /// Admits a call. `calls_max` is asked for an account that has not called lately.
+    pub(super) fn enter(
+        &self,
+        account: &str,
+        may_wait: bool,
+        body_bytes: usize,
+        calls_max: impl FnOnce() -> Option<u64>,
+    ) -> Result<Turn, Throttled> {
+        let mut state = self.0.lock();
+        let account = if let Some((known, _)) = state.accounts.get_key_value(account) {
+            known.clone()
+        } else {
+            drop(state);
+            let caller = Caller { calls_max: calls_max(), ..Caller::default() };
+            state = self.0.lock();
+            let account = Arc::<str>::from(account);
+            state.accounts.entry(account.clone()).or_insert(caller);
+            account
+        };
+        state.admit(&account, may_wait, 1 + body_bytes as u64 / WORK_BYTES)?;
+        Ok(Turn { calls: self.clone(), account, kind: usize::from(may_wait) })
+    }
+
+    /// Ends a period, and returns the calls a second of each account that has called.
+    pub(super) fn end_period(&self, is_overloaded: bool, nodes: usize) -> Vec<(Arc<str>, u64)> {
+        let mut state = self.0.lock();
+        let millis = std::mem::replace(&mut state.since, Instant::now()).elapsed().as_millis();
+        let per_second = |count: u64| (count * 1_000).div_ceil(millis.max(1) as u64);
+        let (mut rates, mut busiest, now) = (Vec::new(), 0, Instant::now());
+        state.accounts.retain(|account, caller| {
+            let calls = per_second(std::mem::take(&mut caller.calls.count));
+            busiest = busiest.max(per_second(std::mem::take(&mut caller.work.count)));
+            let is_kept = calls > 0 || caller.taken != [0; 2] || caller.is_ahead(now);
+            rates.extend(is_kept.then(|| (account.clone(), calls)));
+            is_kept
+        });
+        state.nodes = nodes.max(1);
+        state.work_max = match state.work_max {
+            max if is_overloaded => Some(WORK_MIN.max(busiest.min(max.unwrap_or(busiest)) / 3 * 2)),
+            max => max.map(|max| max + max / 8).filter(|max| *max / 2 < busiest),
+        };
+        rates
+    }
+
+    /// Sets this node's part of an account's calls a second.
+    pub(super) fn allow(&self, account: &str, calls_max: Option<u64>) {
+        if let Some(caller) = self.0.lock().accounts.get_mut(account) {
+            caller.calls_max = calls_max;
+        }
+    }
+}
+
+impl State {
+    fn admit(&mut self, account: &str, may_wait: bool, work: u64) -> Result<(), Throttled> {
+        let kind = usize::from(may_wait);
+        // Long polls wait at their leaders, which have this limit for the polls from all nodes.
+        let limit = self.limits[kind] / if may_wait { self.nodes } else { 1 };
+        let free = limit.saturating_sub(self.taken[kind]);
+        let caller = self.accounts.get_mut(account).ok_or(Throttled::Concurrency)?;
+        let is_exempt = may_wait && account == CLUSTER_ACCOUNT;
+        if !is_exempt && caller.taken[kind] >= free * REQUESTS_FACTOR {
+            return Err(Throttled::Concurrency);
+        }
+        let now = Instant::now();
+        if caller.calls_max == Some(0) || caller.is_ahead(now) {
+            return Err(Throttled::Rate);
+        }
+        caller.calls.add(now, 1, caller.calls_max);
+        caller.work.add(now, work, self.work_max);
+        caller.taken[kind] += 1;
+        self.taken[kind] += usize::from(!is_exempt);
+        Ok(())
+    }
+}
+
+impl Caller {
+    fn is_ahead(&self, now: Instant) -> bool {
+        self.calls.limiter.backlog(now).max(self.work.limiter.backlog(now)) >= BURST
+    }
+}
+
+impl Rate {
+    fn add(&mut self, now: Instant, units: u64, per_second: Option<u64>) {
+        self.count += units;
+        if let Some(nanos) = per_second.and_then(|rate| (units * 1_000_000_000).checked_div(rate)) {
+            self.limiter.charge(now, Duration::from_nanos(nanos));
+        }
+    }
+}
+
+impl Drop for Turn {
+    fn drop(&mut self) {
+        let mut state = self.calls.0.lock();
+        let is_exempt = self.kind == 1 && *self.account == *CLUSTER_ACCOUNT;
+        state.taken[self.kind] -= usize::from(!is_exempt);
+        if let Some(caller) = state.accounts.get_mut(&self.account) {
+            caller.taken[self.kind] -= 1;
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn calls() -> Calls {
+        Calls::new(160, 480)
+    }
+
+    /// The calls that are admitted of 1,000 in one second.
+    async fn admitted(calls: &Calls, account: &str, calls_max: Option<u64>) -> usize {
+        let mut admitted = 0;
+        for _ in 0..1_000 {
+            admitted += usize::from(calls.enter(account, false, 0, || calls_max).is_ok());
+            tokio::time::advance(Duration::from_millis(1)).await;
+        }
+        admitted
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_busy_account_leaves_requests_and_polls_for_others() {
+        let calls = calls();
+        calls.end_period(false, 3);
+        for may_wait in [false, true] {
+            let enter = |account| calls.enter(account, may_wait, 0, || None).ok();
+            let busy = Vec::from_iter(std::iter::from_fn(|| enter("busy")).take(1_000));
+            assert_eq!(busy.len(), 150);
+            assert!(enter("other").is_some());
+            drop(busy);
+            assert!(enter("busy").is_some());
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn an_account_gets_its_rate_and_one_burst() {
+        let calls = calls();
+        assert_eq!(admitted(&calls, "limited", Some(100)).await, 200);
+        assert_eq!(admitted(&calls, "limited", Some(100)).await, 100);
+        assert_eq!(admitted(&calls, "suspended", Some(0)).await, 0);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn overload_throttles_only_the_busiest_account_and_ends() {
+        let calls = calls();
+        for _ in 0..10 {
+            assert!(calls.enter("quiet", false, 0, || None).is_ok());
+            admitted(&calls, "flood", None).await;
+            calls.end_period(true, 1);
+        }
+        assert_eq!(admitted(&calls, "flood", None).await, WORK_MIN as usize);
+        for _ in 0..20 {
+            calls.end_period(false, 1);
+            admitted(&calls, "flood", None).await;
+        }
+        assert_eq!(admitted(&calls, "flood", None).await, 1_000);
+    }
+}

@@ -1,0 +1,51 @@
+//! The limits that each account has over all regions.
+
+use raft::command::catalog::{AccountLimit, CLUSTER_ACCOUNT};
+use raft::group::OPEN_BYTES;
+use raft::machine::catalog::Catalog;
+
+/// The default limits that the operator has set, in the order of [`AccountLimit::ALL`].
+pub type DefaultLimits = [Option<u64>; 4];
+
+/// By default, an account may take one of this many parts of a node's memory or disk.
+const CATALOG_PARTS: u64 = 16;
+const REPLICA_PARTS: u64 = 8;
+/// The same for the cluster's own account. Replicas that come and go take more than they count for,
+/// so the watermarks alone do not keep a small node within its memory.
+const OWN_REPLICA_PARTS: u64 = 4;
+const DISK_PARTS: u64 = 2;
+const CALLS_PER_SECOND: u64 = 50_000;
+
+/// The sizes from which the defaults follow. An unknown size gives no limit.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Capacity {
+    pub(super) configured: DefaultLimits,
+    /// The memory that the smallest node has for data.
+    pub(super) memory_bytes: Option<u64>,
+    pub(super) disk_bytes: Option<u64>,
+}
+
+impl Capacity {
+    /// The limit of accounts that have none of their own.
+    pub(super) fn default_of(&self, limit: AccountLimit) -> Option<u64> {
+        self.configured[limit as usize].or(match limit {
+            AccountLimit::CatalogBytes => self.memory_bytes.map(|all| all / CATALOG_PARTS),
+            AccountLimit::OpenReplicas => {
+                self.memory_bytes.map(|all| all / REPLICA_PARTS / OPEN_BYTES)
+            }
+            AccountLimit::StoredBytes => self.disk_bytes.map(|all| all / DISK_PARTS),
+            AccountLimit::CallsPerSecond => Some(CALLS_PER_SECOND),
+        })
+    }
+
+    /// An account's limit. By default, the cluster's own account has one only for open replicas.
+    pub(super) fn of(&self, catalog: &Catalog, account: &str, limit: AccountLimit) -> Option<u64> {
+        catalog.account_limit(account, limit).or_else(|| match (account, limit) {
+            (CLUSTER_ACCOUNT, AccountLimit::OpenReplicas) => {
+                self.memory_bytes.map(|all| all / OWN_REPLICA_PARTS / OPEN_BYTES)
+            }
+            (CLUSTER_ACCOUNT, _) => None,
+            _ => self.default_of(limit),
+        })
+    }
+}

@@ -1,0 +1,123 @@
+//! Sums what this node's replicas take, by account. Each pass reads only those that have changed.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use raft::command::catalog::CLUSTER_ACCOUNT;
+use raft::groups::{Groups, Updates};
+use raft::machine::Machine;
+use raft::machine::catalog::Catalog;
+use raft::types::GroupId;
+
+use super::Full;
+use super::largest::BYTES_MIN;
+
+/// Replicas to read before yielding to other tasks.
+const GROUPS_AT_ONCE: usize = 64;
+
+/// What some replicas take.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) struct Taken {
+    pub(super) open_replicas: u64,
+    pub(super) stored_bytes: u64,
+    pub(super) memory_bytes: u64,
+}
+
+pub(super) struct Usage {
+    updates: Updates,
+    /// The replicas that are open or store anything. The catalog's account is empty.
+    replicas: BTreeMap<GroupId, (Arc<str>, Taken)>,
+    pub(super) accounts: BTreeMap<Arc<str>, Taken>,
+}
+
+impl Usage {
+    pub(super) fn new(groups: &Groups) -> Usage {
+        let updates = groups.updates();
+        let parked = groups.parked_after(GroupId::CATALOG, usize::MAX).into_iter();
+        parked.filter(|(_, messages)| messages.bytes > 0).for_each(|(id, _)| updates.include(id));
+        Usage { updates, replicas: BTreeMap::new(), accounts: BTreeMap::new() }
+    }
+
+    /// The memory of the catalog and of all open replicas.
+    pub(super) fn memory_bytes(&self) -> u64 {
+        self.accounts.values().map(|taken| taken.memory_bytes).sum()
+    }
+
+    pub(super) async fn measure(&mut self, groups: &Groups) {
+        let look = self.updates.look(groups);
+        let ids = Vec::from_iter(look.open.iter().map(|group| group.id()).chain(look.closed));
+        for some in ids.chunks(GROUPS_AT_ONCE) {
+            some.iter().for_each(|id| self.update(groups, *id));
+            tokio::task::yield_now().await;
+        }
+        self.accounts.retain(|_, taken| *taken != Taken::default());
+    }
+
+    fn update(&mut self, groups: &Groups, id: GroupId) {
+        let taken = match groups.get(id) {
+            Some(group) => Taken {
+                open_replicas: 1,
+                stored_bytes: group.replica().read(Machine::stored_bytes),
+                memory_bytes: group.memory_bytes(),
+            },
+            None => Taken {
+                stored_bytes: groups.parked_messages(id).map_or(0, |messages| messages.bytes),
+                ..Taken::default()
+            },
+        };
+        let before = self.replicas.remove(&id);
+        if let Some((account, taken)) = &before {
+            self.count(account, *taken, u64::saturating_sub);
+        }
+        if taken != Taken::default() {
+            let known = before.map(|(account, _)| account).filter(|account| !account.is_empty());
+            let find = || read(groups, |catalog| owner(catalog, id).map(Arc::from)).flatten();
+            let account = known.or_else(find).unwrap_or_default();
+            self.count(&account, taken, u64::saturating_add);
+            self.replicas.insert(id, (account, taken));
+        }
+    }
+
+    fn count(&mut self, account: &Arc<str>, taken: Taken, by: fn(u64, u64) -> u64) {
+        let sum = self.accounts.entry(account.clone()).or_default();
+        sum.open_replicas = by(sum.open_replicas, taken.open_replicas);
+        sum.stored_bytes = by(sum.stored_bytes, taken.stored_bytes);
+        sum.memory_bytes = by(sum.memory_bytes, taken.memory_bytes);
+    }
+
+    /// The accounts that may not grow, apart from the cluster's own, and the parts of which that is
+    /// among the largest. Each part that is short has a `room` in bytes. An account is large if it
+    /// has more than that, or half as much as the largest one.
+    pub(super) fn largest(
+        &self,
+        groups: &Groups,
+        disk_room: Option<u64>,
+        memory_room: Option<u64>,
+    ) -> (BTreeSet<Arc<str>>, Full) {
+        let of = |room: Option<u64>, bytes: &dyn Fn(&str, &Taken) -> u64| {
+            let all = self.accounts.iter().filter(|(id, _)| room.is_some() && !id.is_empty());
+            let sizes = Vec::from_iter(all.map(|(id, taken)| (id.clone(), bytes(id, taken))));
+            let half = sizes.iter().map(|(_, bytes)| bytes / 2).max();
+            let least = half.min(room).unwrap_or(0).max(BYTES_MIN);
+            let largest = sizes.into_iter().filter(|(_, bytes)| *bytes >= least);
+            BTreeSet::from_iter(largest.map(|(account, _)| account))
+        };
+        let in_catalog = |id: &str| read(groups, |catalog| catalog.account_bytes(id)).unwrap_or(0);
+        let mut disk = of(disk_room, &|_, taken| taken.stored_bytes);
+        let mut memory = of(memory_room, &|id, taken| taken.memory_bytes + in_catalog(id));
+        let own =
+            Full { disk: disk.remove(CLUSTER_ACCOUNT), memory: memory.remove(CLUSTER_ACCOUNT) };
+        disk.append(&mut memory);
+        (disk, own)
+    }
+}
+
+/// Reads the local catalog, if it is open.
+pub(super) fn read<T>(groups: &Groups, read: impl Fn(&Catalog) -> T) -> Option<T> {
+    groups.get(GroupId::CATALOG)?.replica().read(|machine| machine.as_catalog().map(&read))
+}
+
+/// The account that a group belongs to.
+pub(super) fn owner(catalog: &Catalog, id: GroupId) -> Option<&str> {
+    Some(&catalog.group(id)?.resource.as_ref()?.account)
+}

@@ -1,0 +1,342 @@
+//! A connection's share of its port's [`Budget`], from its first byte to its last reply.
+
+use std::io;
+use std::net::{IpAddr, Ipv6Addr};
+use std::pin::Pin;
+use std::sync::Arc;
+use std::task::{Context, Poll, ready};
+
+use parking_lot::Mutex;
+use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
+use tokio_util::sync::CancellationToken;
+
+use super::budget::{
+    BUFFER_BYTES_MAX, Budget, CONNECTION_FACTOR, Payer, SMALL_BYTES, SMALL_FACTOR, Share, factor,
+};
+use super::lobby::Source;
+use crate::Stream;
+
+/// The task, the state of TLS and of HTTP, and one request in progress.
+const BASE_BYTES: usize = 32 << 10;
+/// HTTP/2 holds this much of bodies that nobody has read yet.
+const WINDOW_BYTES: usize = 1 << 20;
+/// An unverified connection reads this much in one turn of its task. HTTP/2 decodes all heads that
+/// it can read before any is counted, and a head can take a hundred times its size.
+const TURN_BYTES: usize = 4 << 10;
+/// A reply of this size, such as an error, is part of its request's own charge.
+const ERROR_BYTES: usize = 2 << 10;
+/// A reply up to this size may acknowledge a write, so no throttling error may take its place.
+const ACKNOWLEDGEMENT_BYTES: usize = 256 << 10;
+
+/// Counts the memory of one connection. Clones share it.
+#[derive(Clone)]
+pub struct Connection(Arc<Shared>);
+
+struct Shared {
+    budget: Arc<Budget>,
+    source: Source,
+    evicted: CancellationToken,
+    state: Mutex<State>,
+}
+
+#[derive(Default)]
+struct State {
+    share: Share,
+    /// The bytes read since the last request ended.
+    read_bytes: usize,
+    /// The highest value of that, because buffers do not shrink.
+    buffer_bytes: usize,
+    charged_bytes: usize,
+    /// Whether the next bytes can only be a body.
+    is_in_body: bool,
+}
+
+/// Bytes that count towards a connection until this is dropped.
+pub struct Charge {
+    connection: Connection,
+    bytes: usize,
+}
+
+impl Connection {
+    /// A stranger's connection, if the lobby has room. Its share covers a small first request.
+    pub(super) fn open(budget: &Arc<Budget>, address: Option<IpAddr>) -> Option<Connection> {
+        let source = address.map(|address| match address {
+            IpAddr::V4(_) => address,
+            IpAddr::V6(whole) => Ipv6Addr::from_bits(whole.to_bits() >> 64 << 64).into(),
+        });
+        let (budget, evicted) = (budget.clone(), CancellationToken::new());
+        let connection = Shared { budget, source, evicted, state: Mutex::default() };
+        let mut share = connection.stranger();
+        share.grow(SMALL_BYTES).then(|| {
+            connection.state.lock().share = share;
+            Connection(Arc::new(connection))
+        })
+    }
+
+    /// Is cancelled when the connection must be closed at once.
+    pub fn eviction(&self) -> &CancellationToken {
+        &self.0.evicted
+    }
+
+    /// Completes when the connection's account needs an idle connection to close.
+    pub async fn crowded(&self) {
+        let account = self.0.state.lock().share.account().cloned();
+        match account {
+            Some(account) => account.crowded.notified().await,
+            None => std::future::pending().await,
+        }
+    }
+
+    /// Whether a caller on this connection has proved who it is.
+    pub fn is_verified(&self) -> bool {
+        self.0.state.lock().share.lobby().is_none()
+    }
+
+    /// Stops counting the connection. That is for nodes and operators.
+    pub(super) fn exempt(&self) {
+        self.0.state.lock().replace(Share::default());
+    }
+
+    /// An empty share that is paid like the connection itself.
+    pub fn share(&self) -> Share {
+        match &self.0.state.lock().share.payer {
+            Payer::Nobody => Share::default(),
+            Payer::Stranger(..) => self.0.stranger(),
+            Payer::Claimant(..) => self.0.claimant(),
+            Payer::Account(account) => Share::new(Payer::Account(account.clone())),
+        }
+    }
+
+    /// An empty share for a request that is not verified yet. `account` owns the key that it names.
+    pub fn share_for(&self, account: Option<&str>) -> Share {
+        let Some(id) = account else {
+            return self.0.stranger();
+        };
+        let mut state = self.0.state.lock();
+        if let Some(account) = state.share.account().filter(|account| account.id == id) {
+            return Share::new(Payer::Account(account.clone()));
+        }
+        if matches!(state.share.payer, Payer::Stranger(..)) {
+            let mut share = self.0.claimant();
+            if share.resize(state.share.bytes(), 0) {
+                state.replace(share);
+            }
+        }
+        self.0.claimant()
+    }
+
+    /// Moves the connection and a request's body to the caller's account. Returns whether the
+    /// account has room for them.
+    pub fn verify(&self, id: &str, body: &mut Share) -> bool {
+        let is_paid = |share: &Share| share.account().is_some_and(|account| account.id == id);
+        let mut state = self.0.state.lock();
+        if !is_paid(&state.share) {
+            let account = self.0.budget.account(id);
+            let mut share = Share::new(Payer::Account(account.clone()));
+            if !account.may_connect() || !share.resize(state.verified_bytes(), SMALL_FACTOR) {
+                return false;
+            }
+            state.replace(share);
+        }
+        drop(state);
+        if !is_paid(body) {
+            let mut share = Share::new(Payer::Account(self.0.budget.account(id)));
+            if !share.grow(body.bytes()) {
+                return false;
+            }
+            *body = share;
+        }
+        true
+    }
+
+    /// Counts the state of a stream, if there is room.
+    pub fn charge(&self, bytes: usize) -> Option<Charge> {
+        self.charge_within(bytes, CONNECTION_FACTOR)
+    }
+
+    /// Counts a reply, if there is room. If a small one has none, the connection is evicted.
+    pub fn charge_reply(&self, bytes: usize) -> Option<Charge> {
+        if bytes > ACKNOWLEDGEMENT_BYTES {
+            return self.charge_within(bytes, factor(bytes));
+        }
+        let charge = self.charge(bytes.saturating_sub(ERROR_BYTES));
+        if charge.is_none() {
+            self.0.evicted.cancel();
+        }
+        charge
+    }
+
+    fn charge_within(&self, bytes: usize, factor: usize) -> Option<Charge> {
+        let mut state = self.0.state.lock();
+        state.charged_bytes += bytes;
+        if !state.settle(factor) {
+            state.charged_bytes -= bytes;
+            return None;
+        }
+        Some(Charge { connection: self.clone(), bytes })
+    }
+
+    /// Notes that no head comes before [`Connection::end_request`], as in HTTP/1.
+    pub fn begin_body(&self) {
+        self.0.state.lock().is_in_body = true;
+    }
+
+    /// Notes that the bytes read so far have left the connection's buffers.
+    pub fn end_request(&self) {
+        let mut state = self.0.state.lock();
+        (state.read_bytes, state.is_in_body) = (0, false);
+    }
+
+    fn takes_turns(&self) -> bool {
+        let state = self.0.state.lock();
+        state.share.lobby().is_some() && !state.is_in_body
+    }
+
+    fn note_read(&self, bytes: usize) -> bool {
+        let mut state = self.0.state.lock();
+        state.read_bytes = state.read_bytes.saturating_add(bytes);
+        let bytes_max = if state.is_in_body { BUFFER_BYTES_MAX } else { WINDOW_BYTES };
+        state.buffer_bytes = state.buffer_bytes.max(state.read_bytes.min(bytes_max));
+        state.settle(CONNECTION_FACTOR)
+    }
+}
+
+impl Shared {
+    fn stranger(&self) -> Share {
+        let ticket = self.budget.strangers.ticket(self.source, self.evicted.clone());
+        Share::new(Payer::Stranger(self.budget.clone(), ticket))
+    }
+
+    fn claimant(&self) -> Share {
+        let ticket = self.budget.claimants.ticket(self.source, self.evicted.clone());
+        Share::new(Payer::Claimant(self.budget.clone(), ticket))
+    }
+}
+
+impl State {
+    fn verified_bytes(&self) -> usize {
+        BASE_BYTES + self.buffer_bytes.min(BUFFER_BYTES_MAX) + self.charged_bytes
+    }
+
+    /// Gives the share its proper size. In a lobby it never shrinks: the tables of HTTP/2 do not.
+    fn settle(&mut self, factor: usize) -> bool {
+        let bytes = match self.share.lobby() {
+            None => self.verified_bytes(),
+            Some(_) => {
+                let bytes = BASE_BYTES + self.buffer_bytes + self.charged_bytes;
+                bytes.max(self.share.bytes())
+            }
+        };
+        self.share.resize(bytes, factor)
+    }
+
+    fn replace(&mut self, share: Share) {
+        share.account().inspect(|account| account.count(0, 1));
+        self.share.account().inspect(|account| account.count(1, 0));
+        self.share = share;
+    }
+}
+
+impl Drop for State {
+    fn drop(&mut self) {
+        self.replace(Share::default());
+    }
+}
+
+impl Drop for Charge {
+    fn drop(&mut self) {
+        let mut state = self.connection.0.state.lock();
+        state.charged_bytes -= self.bytes;
+        state.settle(0);
+    }
+}
+
+/// A socket whose reads count towards its connection. It breaks if they do not fit, and takes
+/// no writes after an eviction.
+pub(super) struct Metered {
+    stream: Box<dyn Stream>,
+    connection: Connection,
+}
+
+impl Metered {
+    pub(super) fn new(stream: Box<dyn Stream>, connection: Connection) -> Metered {
+        Metered { stream, connection }
+    }
+
+    fn writer(&mut self) -> io::Result<Pin<&mut Box<dyn Stream>>> {
+        if self.connection.eviction().is_cancelled() {
+            return Err(io::ErrorKind::OutOfMemory.into());
+        }
+        Ok(Pin::new(&mut self.stream))
+    }
+}
+
+impl AsyncRead for Metered {
+    fn poll_read(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+        buf: &mut ReadBuf<'_>,
+    ) -> Poll<io::Result<()>> {
+        let before = buf.filled().len();
+        if self.connection.takes_turns() {
+            let mut part =
+                ReadBuf::new(buf.initialize_unfilled_to(buf.remaining().min(TURN_BYTES)));
+            ready!(Pin::new(&mut self.stream).poll_read(cx, &mut part))?;
+            if part.remaining() == 0 {
+                end_turn(cx);
+            }
+            let read = part.filled().len();
+            buf.advance(read);
+        } else {
+            ready!(Pin::new(&mut self.stream).poll_read(cx, buf))?;
+        }
+        if self.connection.note_read(buf.filled().len() - before) {
+            return Poll::Ready(Ok(()));
+        }
+        self.connection.eviction().cancel();
+        buf.set_filled(before);
+        Poll::Ready(Err(io::ErrorKind::OutOfMemory.into()))
+    }
+}
+
+/// Uses up the task's budget, so that its socket is not ready before the task has yielded.
+/// Returning `Pending` once would not do: HTTP/2 reads again for each stream that it hands over.
+fn end_turn(cx: &mut Context<'_>) {
+    // tokio's budget is 128 operations. Outside a task there is none.
+    for _ in 0..128 {
+        let Poll::Ready(operation) = tokio::task::coop::poll_proceed(cx) else {
+            return;
+        };
+        operation.made_progress();
+    }
+}
+
+impl AsyncWrite for Metered {
+    fn poll_write(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+        buf: &[u8],
+    ) -> Poll<io::Result<usize>> {
+        self.writer()?.poll_write(cx, buf)
+    }
+
+    fn poll_flush(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
+        Pin::new(&mut self.stream).poll_flush(cx)
+    }
+
+    fn poll_shutdown(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
+        Pin::new(&mut self.stream).poll_shutdown(cx)
+    }
+
+    fn poll_write_vectored(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+        bufs: &[io::IoSlice<'_>],
+    ) -> Poll<io::Result<usize>> {
+        self.writer()?.poll_write_vectored(cx, bufs)
+    }
+
+    fn is_write_vectored(&self) -> bool {
+        self.stream.is_write_vectored()
+    }
+}
