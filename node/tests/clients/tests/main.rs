@@ -23,6 +23,7 @@ mod firehose_control;
 mod firehose_options;
 mod flink_jars;
 mod flink_sql;
+mod floods;
 mod frameworks;
 mod full_disks;
 mod heavy;

@@ -1,0 +1,1 @@
+"""The parts of `floods.py`. All loads go to loopback, and end at a deadline."""
