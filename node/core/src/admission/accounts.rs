@@ -24,6 +24,8 @@ use super::usage::{Usage, owner, read};
 
 /// The catalog may take one of this many parts of the smallest node's memory.
 const CATALOG_PARTS: u64 = 5;
+/// Its cached replies take this much of that part, or half of it on a small node.
+const CATALOG_REPLIES_BYTES: u64 = 16 << 20;
 /// A report counts for this long. So does a replica that was allowed to open, and has not.
 const FRESH: Duration = Duration::from_secs(5);
 
@@ -96,7 +98,8 @@ impl Accounts {
     /// The bounds for a command to the catalog. No node may be short of memory.
     pub(crate) fn catalog_room(&self) -> CatalogRoom {
         let state = self.state.lock();
-        let total = state.capacity.memory_bytes.map(|all| all / CATALOG_PARTS);
+        let part = state.capacity.memory_bytes.map(|all| all / CATALOG_PARTS);
+        let total = part.map(|part| part - CATALOG_REPLIES_BYTES.min(part / 2));
         CatalogRoom {
             total_bytes: if state.fresh().any(|(_, it)| it.is_memory_full) {
                 Some(0)
