@@ -228,7 +228,7 @@ impl AuditTrail {
 }
 
 impl AuditEvent<'_> {
-    /// Whether the caller has proved no access key. A provider's token is none.
+    /// Whether the caller has proved no access key. A provider's token does not count as one.
     fn is_anonymous(&self) -> bool {
         let principal = &self.requester.identity.principal;
         matches!(principal, Principal::Anonymous | Principal::Federated { .. })

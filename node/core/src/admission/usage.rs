@@ -121,3 +121,30 @@ pub(super) fn read<T>(groups: &Groups, read: impl Fn(&Catalog) -> T) -> Option<T
 pub(super) fn owner(catalog: &Catalog, id: GroupId) -> Option<&str> {
     Some(&catalog.group(id)?.resource.as_ref()?.account)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::testing::{open, send, start};
+
+    async fn measured(usage: &mut Usage, groups: &Groups) -> u64 {
+        usage.measure(groups).await;
+        usage.memory_bytes()
+    }
+
+    #[tokio::test]
+    async fn memory_is_that_of_all_open_replicas_whether_they_are_quiet_or_not() {
+        let dir = tempfile::tempdir().unwrap();
+        let (_, groups) = start(dir.path());
+        let (quiet, busy) = (open(&groups, 1).await, open(&groups, 2).await);
+        send(&quiet, 5, "").await;
+        let mut usage = Usage::new(&groups);
+        let before = measured(&mut usage, &groups).await;
+        send(&busy, 3, "").await;
+        let [of_quiet, of_busy] = [&quiet, &busy].map(|g| g.memory_bytes());
+        assert!(before < of_quiet + of_busy);
+        assert_eq!(measured(&mut usage, &groups).await, of_quiet + of_busy);
+        groups.close(quiet.id()).await;
+        assert_eq!(measured(&mut usage, &groups).await, of_busy);
+    }
+}

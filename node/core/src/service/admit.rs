@@ -48,5 +48,6 @@ impl Services {
 /// Whether the cluster's root user calls IAM. No limit applies, because that is how one is lifted.
 pub(super) fn is_root_in_iam(call: &Call, requester: &Requester) -> bool {
     call.framing.service.signing_name == "iam"
-        && matches!(&requester.identity.principal, Principal::Root { account, .. } if account == CLUSTER_ACCOUNT)
+        && matches!(requester.identity.principal, Principal::Root { .. })
+        && requester.account() == Some(CLUSTER_ACCOUNT)
 }

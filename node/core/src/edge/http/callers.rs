@@ -15,7 +15,7 @@ use tokio::time::Instant;
 use super::Frontend;
 use crate::access::Mode;
 
-/// A body of this size is within what a verified connection has paid for, whoever sends it.
+/// A verified connection's share covers a body of this size, from any sender.
 const PREPAID_BYTES: u64 = 16 << 10;
 /// Unverified connections together get one answer in this time, unless their call succeeds.
 const STRANGER_INTERVAL: Duration = Duration::from_millis(1);
