@@ -1,5 +1,6 @@
 //! What an operator is told in trouble: by `millrace status`, its exit code, and the nodes' logs.
 
+use std::io::{BufRead, BufReader};
 use std::process::{Output, Stdio};
 use std::time::Duration;
 
@@ -66,16 +67,19 @@ async fn a_lost_majority_is_said_by_status_and_the_log() {
 fn status_waits_for_a_cluster_that_only_starts() {
     let mut cluster = Cluster::describe_only(3);
     let server = cluster.peer(0).to_string();
-    let waiting = millrace_command()
+    let mut waiting = millrace_command()
         .args(["status", "--server", &server, "--wait"])
-        .stdout(Stdio::piped())
+        .stdout(Stdio::null())
         .stderr(Stdio::piped())
         .spawn()
         .unwrap();
+    // The nodes start only after the first attempt, or they could be listening before it.
+    let mut said = BufReader::new(waiting.stderr.take().unwrap()).lines().map(Result::unwrap);
+    let first = said.next().unwrap();
+    assert!(first.contains("cannot reach a node at"), "{first}");
     cluster.restart(&[0, 1, 2]);
-    let out = waiting.wait_with_output().unwrap();
-    assert!(out.status.success(), "{}", errors(&out));
-    assert!(errors(&out).contains("cannot reach a node at"), "{}", errors(&out));
+    let rest: Vec<String> = said.collect();
+    assert!(waiting.wait().unwrap().success(), "{rest:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
