@@ -1,12 +1,20 @@
 //! Verifies payloads, and the copies that replace damaged ones.
+//!
+//! A *placeholder* stands for a payload of which no copy is left, once an operator has accepted the
+//! loss. It has no body, and readers skip it.
 
 use std::io;
 use std::ops::Range;
 
+use raft_types::Millis;
 use raft_types::planted::{Bug, planted};
 
+use super::message_id::MessageId;
 use super::message_row::MessageRow;
-use super::payload::{Packed, Payload, Stored};
+use super::payload::{Packed, Payload, PayloadFields, Stored};
+
+/// The id of a placeholder. No message has it, because it is no valid UUID.
+const LOST: MessageId = [0xff; 16];
 
 impl Stored {
     /// Where its record is in its file. It must have no run.
@@ -31,6 +39,14 @@ impl Stored {
         })
     }
 
+    /// Reads its record, as [`MessageRow::record`] does.
+    ///
+    /// # Errors
+    /// If it is damaged.
+    pub fn record(&self) -> io::Result<Vec<u8>> {
+        MessageRow::unreceived(Payload::OnDisk(self.clone())).record()
+    }
+
     /// Reads the repaired copy of a record whose read failed with `error`.
     pub(super) fn recover(&self, error: io::Error) -> io::Result<Packed> {
         let matches = |record: &[u8]| self.matches(record);
@@ -39,6 +55,23 @@ impl Stored {
 }
 
 impl MessageRow {
+    /// A row with the payload of a record, unless that is damaged.
+    pub fn of_record(record: &[u8]) -> Option<MessageRow> {
+        Some(MessageRow::unreceived(Payload::InMemory(Packed::from_record(record)?)))
+    }
+
+    /// A placeholder for a payload of this time and message group.
+    pub fn placeholder(sent: Millis, group: &str) -> MessageRow {
+        let (id, deduplication_id, body, attributes) = (LOST, "", &[][..], &[][..]);
+        let fields = PayloadFields { id, sent, group, deduplication_id, body, attributes };
+        MessageRow::unreceived(Payload::new(&fields))
+    }
+
+    /// When its payload was sent.
+    pub fn sent(&self) -> Millis {
+        self.payload().sent()
+    }
+
     /// Where its payload is, unless it is in memory.
     pub fn stored(&self) -> Option<&Stored> {
         match self.payload() {
