@@ -18,7 +18,7 @@ impl Writer {
     /// segment to what frees space.
     pub(super) fn has_room_for(&mut self, op: &Op) -> Result<bool, WalError> {
         let margin = match op.action {
-            Action::Append { .. } => MARGIN_BYTES_MAX.min(self.live.active().capacity / 8),
+            Action::Append { .. } => MARGIN_BYTES_MAX.min(self.live.active().capacity() / 8),
             _ => 0,
         };
         self.has_room(op.record_bytes(&self.shared.cipher), margin)
@@ -44,8 +44,8 @@ impl Writer {
     fn fits(&self, record_bytes: usize, margin: u64) -> bool {
         let end = self.tail.position + aligned(self.buffer.len() + record_bytes) as u64;
         let next = self.tail.next.as_ref();
-        end + margin <= self.live.active().capacity
-            || next.is_some_and(|next| capacity_for(record_bytes) <= next.capacity)
+        end + margin <= self.live.active().capacity()
+            || next.is_some_and(|next| capacity_for(record_bytes) <= next.capacity())
     }
 
     /// Writes votes, purges and other operations that free space ahead of entries that do not fit.
@@ -63,7 +63,7 @@ impl Writer {
             let may_go = match &op.action {
                 Action::Mark { .. } => !cut.contains(&group),
                 Action::Truncate { .. } | Action::Forget { .. } => !passed.contains(&group),
-                Action::Append { .. } | Action::Seal => false,
+                Action::Append { .. } | Action::Seal | Action::EndDoubt => false,
                 Action::Close => {
                     let full = io::Error::from(io::ErrorKind::StorageFull);
                     let path = &self.live.active().path;

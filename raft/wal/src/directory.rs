@@ -4,7 +4,7 @@
 //! order in which they were freed, so the sequence numbers on disk have no gap.
 
 use std::any::Any;
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -15,6 +15,7 @@ use raft_types::planted::{Bug, planted};
 use super::discovery::{Found, FreeFile};
 use super::error::WalError;
 use super::manifest::Manifest;
+use super::outline::{self, Outlines};
 use super::segment::Segment;
 use super::spares::{NEW_SUFFIX, RESERVE_FILES, SPARE_SUFFIX, SpareAllocator, Spares};
 use crate::format::{HeaderError, IDENTITY_BYTES, SEGMENT_MAGIC, decode_identity, encode_identity};
@@ -25,6 +26,8 @@ const IDENTITY_NAME: &str = "wal.id";
 /// Files kept for reuse beyond the prepared one; more are removed, so that a burst gives its space
 /// back.
 const FREE_FILES_MAX: usize = 4;
+/// The newest segments that may have no outline: the prepared one, and one that was just begun.
+const UNOUTLINED_MAX: u64 = 2;
 /// How long the first segment of a log is at most.
 const FIRST_BYTES_MAX: u64 = 8 * 1024 * 1024;
 
@@ -40,11 +43,12 @@ pub(super) enum Need {
 /// The directory.
 pub(super) struct Directory {
     disk: Arc<dyn Disk>,
-    path: PathBuf,
+    pub(super) path: PathBuf,
     log: u64,
     segment_bytes: u64,
     next_name: u64,
-    manifest: Manifest,
+    pub(super) manifest: Manifest,
+    pub(super) outlines: Arc<Outlines>,
     /// Recycled files, oldest first.
     free: VecDeque<FreeFile>,
     spares: Arc<Spares>,
@@ -70,13 +74,16 @@ impl Directory {
             }
         })?;
         let names = disk.list(path).map_err(|error| WalError::io("list", path, error))?;
-        let files: Vec<PathBuf> = with_suffix(&names, SEGMENT_SUFFIX).cloned().collect();
-        let log = identify(env, path, files.is_empty())?;
+        let files = with_suffix(&names, SEGMENT_SUFFIX).chain(with_suffix(&names, outline::SUFFIX));
+        let files: BTreeSet<_> = files.map(|file| file.with_extension(SEGMENT_SUFFIX)).collect();
+        let log = identify(env, path, &files)?;
         let last_name = files.iter().filter_map(|file| number(file)).max();
-        let found = Found::read(&*disk, log, files)?;
-        let newest = found.segments.last().map_or(0, |segment| segment.sequence);
+        let found = Found::read(&*disk, log, files.into_iter().collect())?;
+        let newest = found.segments.last().map_or(0, |segment| segment.sequence());
         let manifest = match Manifest::read(&*disk, path, log)? {
-            Some(manifest) if newest < manifest.prepared() => {
+            Some(manifest)
+                if newest + UNOUTLINED_MAX < manifest.prepared() && !manifest.is_in_doubt() =>
+            {
                 return Err(WalError::Missing {
                     directory: path.to_owned(),
                     prepared: manifest.prepared(),
@@ -84,9 +91,10 @@ impl Directory {
                 });
             }
             Some(manifest) => manifest,
-            None => Manifest::create(&*disk, path, log, newest)?,
+            None => Manifest::create(&*disk, path, log, newest, false)?,
         };
         let directory = Directory {
+            outlines: Arc::new(Outlines::new(disk.clone(), env.cipher.clone(), path)),
             disk,
             path: path.to_owned(),
             log,
@@ -103,14 +111,24 @@ impl Directory {
         Ok((directory, found.segments))
     }
 
-    /// The newest batch that is known to be durable; 0 before the first.
-    pub(super) fn sealed(&self) -> u64 {
-        self.manifest.sealed()
-    }
-
-    /// Durably records that batch `sealed` is durable, so that recovery notices its loss.
-    pub(super) fn seal(&mut self, sealed: u64) -> Result<(), WalError> {
-        self.manifest.seal(sealed)
+    /// Sets all segments aside, and leaves an empty log that is in doubt. The manifest changes
+    /// last, so an interrupted call leaves a log that is still rejected.
+    pub(super) fn discard_all(env: &Env, path: &Path) -> Result<(), WalError> {
+        let disk = &*env.disk;
+        let failed = |error| WalError::io("set aside the log in", path, error);
+        let _lock = disk.lock(&path.join(LOCK_NAME)).map_err(failed)?;
+        let names = disk.list(path).map_err(failed)?;
+        // Sequence numbers go on, because the store may have linked the old segments.
+        let mut newest = 0;
+        for name in with_suffix(&names, SEGMENT_SUFFIX).chain(with_suffix(&names, outline::SUFFIX))
+        {
+            newest = newest.max(outline::header(disk, name).map_or(0, |header| header.sequence));
+            disk.rename(name, &aside(name)).map_err(failed)?;
+        }
+        disk.sync_dir(path).map_err(failed)?;
+        let log = identify(env, path, &BTreeSet::new())?;
+        let prepared = Manifest::read(disk, path, log).ok().flatten().map_or(0, |it| it.prepared());
+        Manifest::create(disk, path, log, newest.max(prepared), true).map(drop)
     }
 
     /// The preallocated files.
@@ -122,13 +140,8 @@ impl Directory {
     pub(super) fn allocator(&self) -> SpareAllocator {
         let spares = self.spares.clone();
         let next_name = spares.last_name(number).map_or(1, |name| name + 1);
-        let (disk, path) = (self.disk.clone(), self.path.clone());
-        SpareAllocator::new(spares, disk, path, self.segment_bytes, next_name)
-    }
-
-    /// The log's id, which all its files carry.
-    pub(super) fn log(&self) -> u64 {
-        self.log
+        let (outlines, path) = (self.outlines.clone(), self.path.clone());
+        SpareAllocator::new(spares, outlines, path, self.segment_bytes, next_name)
     }
 
     fn sync(&self) -> Result<(), WalError> {
@@ -172,12 +185,13 @@ impl Directory {
             }
         };
         self.discard(empty)?;
-        *empty = self.give_sequence(file, empty.sequence)?;
+        *empty = self.give_sequence(file, empty.sequence())?;
         Ok(())
     }
 
     fn give_sequence(&mut self, file: FreeFile, sequence: u64) -> Result<Segment, WalError> {
         let bytes = file.bytes;
+        self.remove_outline(&file.path)?;
         let segment = file.into_segment(self.log, sequence, bytes)?;
         self.manifest.prepare(sequence)?;
         Ok(segment)
@@ -258,12 +272,12 @@ impl Directory {
 
     /// Whether the segment has a size that new ones get.
     pub(crate) fn has_current_size(&self, segment: &Segment) -> bool {
-        segment.capacity == self.segment_bytes || segment.capacity == self.first_bytes()
+        segment.capacity() == self.segment_bytes || segment.capacity() == self.first_bytes()
     }
 
     /// Removes an empty segment that has the wrong size.
     pub(crate) fn discard(&mut self, segment: &Segment) -> Result<(), WalError> {
-        self.manifest.prepare(segment.sequence.saturating_sub(1))?;
+        self.manifest.prepare(segment.sequence().saturating_sub(1))?;
         self.remove(&segment.path)
     }
 
@@ -273,6 +287,9 @@ impl Directory {
             // Older files would be followed by a gap. They may be the reserve, so they only lose
             // their headers, oldest first.
             for free in &self.free {
+                if self.remove_outline(&free.path)? {
+                    self.sync()?;
+                }
                 write_durably(&*free.file, &free.path, &[0; SEGMENT_MAGIC.len()], 0)?;
             }
             return self.remove(&segment.path);
@@ -280,12 +297,12 @@ impl Directory {
         self.free.push_back(FreeFile {
             path: segment.path.clone(),
             file: segment.file.clone(),
-            bytes: segment.capacity,
+            bytes: segment.capacity(),
             is_recycled: true,
         });
-        // An oversize file is never used again. Older files go before it, or they would be followed
-        // by a hole.
-        if segment.capacity > self.segment_bytes {
+        // An oversize or damaged file is never used again. Older files go before it, or they would
+        // be followed by a hole.
+        if segment.capacity() > self.segment_bytes || segment.is_damaged() {
             while let Some(free) = self.free.pop_front() {
                 self.remove(&free.path)?;
             }
@@ -306,10 +323,18 @@ impl Directory {
     }
 
     /// Synced at once: a removed file that came back after a crash would leave a hole in the
-    /// sequence.
+    /// sequence. An outline without its file would look like damage.
     fn remove(&self, path: &Path) -> Result<(), WalError> {
+        if self.remove_outline(path)? {
+            self.sync()?;
+        }
         remove_file(&*self.disk, path)?;
         self.sync()
+    }
+
+    /// Returns whether the file had an outline.
+    fn remove_outline(&self, segment: &Path) -> Result<bool, WalError> {
+        remove_file(&*self.disk, &outline::path(segment))
     }
 }
 
@@ -351,8 +376,20 @@ fn is_linked(file: &dyn DiskFile, path: &Path) -> Result<bool, WalError> {
     Ok(links > 1)
 }
 
-fn remove_file(disk: &dyn Disk, path: &Path) -> Result<(), WalError> {
-    disk.remove_file(path).map_err(|error| WalError::io("remove", path, error))
+/// Returns whether the file was there.
+fn remove_file(disk: &dyn Disk, path: &Path) -> Result<bool, WalError> {
+    match disk.remove_file(path) {
+        Ok(()) => Ok(true),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(false),
+        Err(error) => Err(WalError::io("remove", path, error)),
+    }
+}
+
+/// The name of a file that the log no longer reads or removes.
+fn aside(path: &Path) -> PathBuf {
+    let mut name = path.as_os_str().to_owned();
+    name.push(".damaged");
+    name.into()
 }
 
 fn write_durably(
@@ -369,8 +406,9 @@ fn number(path: &Path) -> Option<u64> {
     path.file_stem()?.to_str()?.parse().ok()
 }
 
-/// The directory's random number; written if the directory is new.
-fn identify(env: &Env, directory: &Path, is_new: bool) -> Result<u64, WalError> {
+/// The directory's random number. It is written if the directory is new, or if only its `segments`
+/// still have it.
+fn identify(env: &Env, directory: &Path, segments: &BTreeSet<PathBuf>) -> Result<u64, WalError> {
     let path = directory.join(IDENTITY_NAME);
     let file = env.disk.open(&path, true).map_err(|error| WalError::io("open", &path, error))?;
     let bytes = file.len().map_err(|error| WalError::io("measure", &path, error))?;
@@ -389,10 +427,11 @@ fn identify(env: &Env, directory: &Path, is_new: bool) -> Result<u64, WalError> 
         }
     }
     // Segments are made only after the identity is durable.
-    if !is_new {
-        return Err(WalError::damaged(&path, 0, "it has no valid log id"));
-    }
-    let log = env.random.next_u64();
+    let log = match segments.iter().find_map(|segment| outline::header(&*env.disk, segment)) {
+        Some(header) => header.log,
+        None if segments.is_empty() => env.random.next_u64(),
+        None => return Err(WalError::damaged(&path, 0, "it has no valid log id")),
+    };
     write_durably(&*file, &path, &encode_identity(log), 0)?;
     env.disk.sync_dir(directory).map_err(|error| WalError::io("sync", directory, error))?;
     Ok(log)

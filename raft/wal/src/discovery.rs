@@ -1,6 +1,7 @@
 //! Sorts the files of a directory into segments and recyclable files.
 
 use std::collections::VecDeque;
+use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -10,7 +11,7 @@ use super::error::WalError;
 use super::format::{
     BATCH_HEADER_BYTES, BatchHeader, HeaderError, SEGMENT_HEADER_BYTES, SegmentHeader, salt,
 };
-use super::retention::Usage;
+use super::outline;
 use super::scan::Scanner;
 use super::segment::Segment;
 
@@ -36,16 +37,9 @@ impl FreeFile {
         sequence: u64,
         capacity: u64,
     ) -> Result<Segment, WalError> {
-        let segment = Segment {
-            sequence,
-            salt: salt(log, sequence),
-            capacity,
-            path: self.path,
-            file: self.file,
-            is_recycled: self.is_recycled,
-            usage: Usage::default(),
-        };
         let header = SegmentHeader { log, sequence, capacity };
+        let mut segment = Segment::new(header, self.path, self.file);
+        segment.is_recycled = self.is_recycled;
         segment.write(&header.encode(), 0)?;
         Ok(segment)
     }
@@ -67,19 +61,20 @@ pub(super) struct Found {
 }
 
 impl Found {
-    /// Looks into `files`, which are those of log `log`.
+    /// Looks into the segment `files` of log `log`. Those that have an outline need not exist.
     pub(super) fn read(disk: &dyn Disk, log: u64, files: Vec<PathBuf>) -> Result<Found, WalError> {
         let mut found = Found { log, segments: Vec::new(), free: VecDeque::new() };
         for path in files {
             found.add(disk, path)?;
         }
         found.restore_headers()?;
-        found.segments.sort_by_key(|segment| segment.sequence);
+        found.segments.sort_by_key(|segment| segment.sequence());
         for pair in found.segments.windows(2) {
-            if pair[0].sequence + 1 != pair[1].sequence {
+            if pair[0].sequence() + 1 != pair[1].sequence() {
                 let reason = format!(
                     "it is segment {} but follows segment {}: a file is missing or its header is damaged",
-                    pair[1].sequence, pair[0].sequence
+                    pair[1].sequence(),
+                    pair[0].sequence()
                 );
                 return Err(WalError::damaged(&pair[1].path, 0, reason));
             }
@@ -88,20 +83,29 @@ impl Found {
     }
 
     fn add(&mut self, disk: &dyn Disk, path: PathBuf) -> Result<(), WalError> {
-        let file = disk.open(&path, false).map_err(|error| WalError::io("open", &path, error))?;
+        let outlined = outline::header(disk, &outline::path(&path)).filter(|it| it.log == self.log);
+        let file = match disk.open(&path, outlined.is_some()) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(()),
+            opened => opened.map_err(|error| WalError::io("open", &path, error))?,
+        };
         let bytes = file.len().map_err(|error| WalError::io("measure", &path, error))?;
-        match read_header(&path, &*file, bytes)? {
-            Some(header) if header.log == self.log => self.segments.push(Segment {
-                sequence: header.sequence,
-                salt: salt(self.log, header.sequence),
-                capacity: header.capacity,
-                path,
-                file,
-                is_recycled: false,
-                usage: Usage::default(),
-            }),
-            Some(_) => return Err(WalError::damaged(&path, 0, "it belongs to another log")),
-            None => self.free.push_back(FreeFile::new(path, file, bytes)),
+        match (read_header(&path, &*file, bytes), outlined) {
+            (Ok(Some(header)), _) if header.log == self.log => {
+                self.segments.push(Segment::new(header, path, file));
+            }
+            (Ok(Some(_)), _) => {
+                return Err(WalError::damaged(&path, 0, "it belongs to another log"));
+            }
+            (
+                Ok(None) | Err(WalError::Io { .. }),
+                Some(SegmentHeader { sequence, capacity, .. }),
+            ) => {
+                tracing::warn!(path = %path.display(), sequence, "restored the header of a segment");
+                let file = FreeFile::new(path, file, bytes);
+                self.segments.push(file.into_segment(self.log, sequence, capacity)?);
+            }
+            (Ok(None), None) => self.free.push_back(FreeFile::new(path, file, bytes)),
+            (Err(error), _) => return Err(error),
         }
         Ok(())
     }
@@ -109,7 +113,7 @@ impl Found {
     /// A file without a valid header is unused, half recycled, or damaged. If it is damaged, the
     /// salt of its first batch identifies the segment. Reading a half recycled file is harmless.
     fn restore_headers(&mut self) -> Result<(), WalError> {
-        let sequences = || self.segments.iter().map(|segment| segment.sequence);
+        let sequences = || self.segments.iter().map(|segment| segment.sequence());
         let range = sequences().min().zip(sequences().max());
         // If more are missing than files could be, there is a hole whatever these files are.
         let candidates_max = self.segments.len() + self.free.len() + 2;
@@ -145,15 +149,8 @@ impl Found {
     /// leaves no gap. Its later batches reveal it.
     fn reject_batches(&self, free: &FreeFile, sequences: [u64; 2]) -> Result<(), WalError> {
         for sequence in sequences {
-            let segment = Segment {
-                sequence,
-                salt: salt(self.log, sequence),
-                capacity: free.bytes,
-                path: free.path.clone(),
-                file: free.file.clone(),
-                is_recycled: false,
-                usage: Usage::default(),
-            };
+            let header = SegmentHeader { log: self.log, sequence, capacity: free.bytes };
+            let segment = Segment::new(header, free.path.clone(), free.file.clone());
             if let Some(batch) = Scanner::new(&segment)?.later_batch(SEGMENT_HEADER_BYTES)? {
                 let reason = format!(
                     "its header and its first batch are unreadable, but batch {batch} of segment {sequence} follows"

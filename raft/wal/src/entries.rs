@@ -1,8 +1,11 @@
 //! The in-memory index of one group's entries, with a cache of recent bodies.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 
 use bytes::Bytes;
+
+/// A fingerprint covers this much of an entry. Raft's entries begin with their term and index.
+const FINGERPRINT_BYTES: usize = 64;
 
 /// Where an entry's record begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -13,11 +16,25 @@ pub(super) struct Location {
     pub(super) offset: u32,
     /// Bytes of the body.
     pub(super) body_bytes: u32,
+    /// Tells the entry from any other at its index.
+    pub(super) fingerprint: u32,
 }
 
 impl Location {
     /// In the segment field: not on disk yet.
     const PENDING: u64 = u64::MAX;
+
+    /// The location of a record with this body.
+    pub(super) fn of(segment: u64, offset: u64, body: &[u8]) -> Location {
+        let offset = u32::try_from(offset).expect("segments are smaller than 4 GiB");
+        let fingerprint = crc32c::crc32c(&body[..body.len().min(FINGERPRINT_BYTES)]);
+        Location { segment, offset, body_bytes: body.len() as u32, fingerprint }
+    }
+
+    /// Whether this is the body that was written here.
+    pub(super) fn fits(&self, body: &[u8]) -> bool {
+        *self == Location::of(self.segment, self.offset.into(), body)
+    }
 
     pub(super) fn is_pending(&self) -> bool {
         self.segment == Location::PENDING
@@ -39,6 +56,8 @@ pub(super) struct Entries {
     /// The end indexes of truncations that the writer has not reached. They identify in-flight
     /// entries that are gone, even if their indexes were reused.
     cuts: VecDeque<u64>,
+    /// The entries whose records are known to be unreadable.
+    damaged: BTreeSet<u64>,
 }
 
 impl Entries {
@@ -89,6 +108,18 @@ impl Entries {
         self.cached.get(self.cached.len().checked_sub(from_end)?)
     }
 
+    pub(super) fn damaged(&self) -> impl Iterator<Item = u64> {
+        self.damaged.iter().copied()
+    }
+
+    pub(super) fn set_damaged(&mut self, index: u64, is_damaged: bool) {
+        if is_damaged && self.location(index).is_some() {
+            self.damaged.insert(index);
+        } else {
+            self.damaged.remove(&index);
+        }
+    }
+
     /// The segment that the oldest entry lies in, if it is on disk.
     pub(super) fn oldest_segment(&self) -> Option<u64> {
         let oldest = self.locations.front()?;
@@ -105,6 +136,7 @@ impl Entries {
                 segment: Location::PENDING,
                 offset: 0,
                 body_bytes: body.len() as u32,
+                fingerprint: 0,
             });
             self.live_bytes += body.len() as u64;
             self.cached_bytes += body.len();
@@ -154,6 +186,7 @@ impl Entries {
     /// Drops the entries from `end` on, all of which are on disk.
     pub(super) fn truncate_recovered(&mut self, end: u64) -> DeadEntries {
         let mut dead = DeadEntries::new();
+        self.damaged.split_off(&end);
         while self.end() > end {
             let Some(location) = self.locations.pop_back() else {
                 break;
@@ -174,6 +207,7 @@ impl Entries {
     /// Drops the entries before `first`.
     pub(super) fn purge(&mut self, first: u64) -> DeadEntries {
         let mut dead = DeadEntries::new();
+        self.damaged = self.damaged.split_off(&first);
         while self.first < first {
             let Some(location) = self.locations.pop_front() else {
                 self.first = first;
@@ -236,7 +270,7 @@ mod tests {
     use super::*;
 
     fn at(offset: u32) -> Location {
-        Location { segment: 1, offset, body_bytes: 1 }
+        Location::of(1, offset.into(), b"x")
     }
 
     fn body() -> Bytes {

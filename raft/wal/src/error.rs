@@ -33,7 +33,7 @@ pub enum WalError {
         /// The version it names.
         found: u32,
     },
-    /// The file is corrupt. The node must not start, because acknowledged entries may be lost.
+    /// The file is corrupt. At a start, that means that no outline tells what it had.
     #[error("{} is damaged at offset {offset}: {reason}", path.display())]
     Damaged {
         /// The file.
@@ -68,8 +68,7 @@ pub enum WalError {
     /// The newest segments are gone, and with them votes and entries that were acknowledged.
     #[error(
         "the newest files of the write-ahead log in {} are missing: segment {prepared} was made, and \
-         the newest one there is {found}: put the files back, or give the node an empty data directory \
-         and a new number", directory.display()
+         the newest one there is {found}", directory.display()
     )]
     Missing {
         /// The log's directory.
@@ -108,6 +107,11 @@ pub enum WalError {
 }
 
 impl WalError {
+    /// Whether [`WalOptions::discards_damage`](super::WalOptions::discards_damage) gets past it.
+    pub fn is_damage(&self) -> bool {
+        matches!(self, WalError::Damaged { .. } | WalError::Missing { .. })
+    }
+
     pub(super) fn io(action: &'static str, path: &Path, source: io::Error) -> WalError {
         let (path, source) = (path.to_owned(), Arc::new(source));
         WalError::Io { action, path, source }

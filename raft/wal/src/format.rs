@@ -4,6 +4,7 @@
 //! directory    wal.id            identity: magic, format version, the directory's random number, CRC
 //!           wal.manifest      how far the log has come: see `manifest.rs`
 //!           00000001.wal …    segments, each a header block and then batches
+//!           00000001.outline  a second copy of all but the entries' bodies: see `outline.rs`
 //! batch     crc u32, tag u32, number u64, body length u32, records u32, then its records; starts at a multiple of 8
 //! record    crc u32, length u32, group u64, index u64, kind u8, then the body
 //! ```
@@ -29,7 +30,7 @@ pub(super) const FORMAT_VERSION: u32 = 1;
 /// The header has a disk block of its own, so that rewriting it can tear nothing else.
 pub(super) const SEGMENT_HEADER_BYTES: u64 = 4096;
 pub(super) const IDENTITY_BYTES: usize = 24;
-pub(super) const MANIFEST_USED: usize = 48;
+pub(super) const MANIFEST_USED: usize = 49;
 pub(super) const BATCH_HEADER_BYTES: usize = 24;
 pub(super) const RECORD_HEADER_BYTES: usize = 25;
 /// Batches start at multiples of this, which makes looking for one cheap.
@@ -41,7 +42,7 @@ const NUMBER_MAX: u64 = u64::MAX >> 1;
 const IDENTITY_MAGIC: &[u8; 8] = b"MILLRLOG";
 pub(super) const SEGMENT_MAGIC: &[u8; 8] = b"MILLRSEG";
 const MANIFEST_MAGIC: &[u8; 8] = b"MILLRMAN";
-const SEGMENT_HEADER_USED: usize = 40;
+pub(super) const SEGMENT_HEADER_USED: usize = 40;
 const BATCH_TAG: u32 = u32::from_le_bytes(*b"MRba");
 
 /// The kind of a record. The numbers are on disk and never reused.
@@ -60,10 +61,12 @@ pub(super) enum RecordKind {
     Forget = 5,
     /// How far the group knows its log to be committed. A hint.
     Committed = 6,
+    /// Batches of a segment, in its outline.
+    Outline = 7,
 }
 
 impl RecordKind {
-    fn from_byte(byte: u8) -> Option<RecordKind> {
+    pub(super) fn from_byte(byte: u8) -> Option<RecordKind> {
         Some(match byte {
             1 => RecordKind::Entry,
             2 => RecordKind::Vote,
@@ -71,6 +74,7 @@ impl RecordKind {
             4 => RecordKind::Purge,
             5 => RecordKind::Forget,
             6 => RecordKind::Committed,
+            7 => RecordKind::Outline,
             _ => return None,
         })
     }
@@ -150,6 +154,8 @@ pub(super) struct ManifestSlot {
     pub(super) prepared: u64,
     /// A batch that is known to be durable.
     pub(super) sealed: u64,
+    /// See [`Wal::is_in_doubt`](super::Wal::is_in_doubt).
+    pub(super) is_in_doubt: bool,
 }
 
 impl ManifestSlot {
@@ -161,6 +167,7 @@ impl ManifestSlot {
         bytes[24..32].copy_from_slice(&self.count.to_le_bytes());
         bytes[32..40].copy_from_slice(&self.prepared.to_le_bytes());
         bytes[40..48].copy_from_slice(&self.sealed.to_le_bytes());
+        bytes[48] = self.is_in_doubt.into();
         let crc = crc32c::crc32c(&bytes);
         bytes[12..16].copy_from_slice(&crc.to_le_bytes());
         bytes
@@ -173,6 +180,7 @@ impl ManifestSlot {
             count: u64_at(bytes, 24),
             prepared: u64_at(bytes, 32),
             sealed: u64_at(bytes, 40),
+            is_in_doubt: bytes[48] != 0,
         };
         if slot.count.max(slot.prepared).max(slot.sealed) > NUMBER_MAX {
             return Err(HeaderError::Invalid);
@@ -182,19 +190,15 @@ impl ManifestSlot {
 }
 
 /// Identity, manifest and segment headers share their first 16 bytes: magic, version, CRC of all
-/// with the CRC as zero.
+/// with the CRC as zero. A header whose CRC fits this version is this version's, whatever it says.
 fn check_header(bytes: &[u8], magic: &[u8; 8]) -> Result<(), HeaderError> {
-    if bytes[..8] != *magic {
+    let start = [&magic[..], &FORMAT_VERSION.to_le_bytes(), &[0; 4]].concat();
+    let is_own = crc32c::crc32c_append(crc32c::crc32c(&start), &bytes[16..]) == u32_at(bytes, 12);
+    let version = u32_at(bytes, 8);
+    if bytes[..8] != *magic || !is_own && version == FORMAT_VERSION {
         return Err(HeaderError::Invalid);
     }
-    let version = u32_at(bytes, 8);
-    if version != FORMAT_VERSION {
-        return Err(HeaderError::Version(version));
-    }
-    let crc = crc32c::crc32c(&bytes[..12]);
-    let crc = crc32c::crc32c_append(crc, &[0; 4]);
-    let crc = crc32c::crc32c_append(crc, &bytes[16..]);
-    if crc == u32_at(bytes, 12) { Ok(()) } else { Err(HeaderError::Invalid) }
+    if is_own { Ok(()) } else { Err(HeaderError::Version(version)) }
 }
 
 /// Where the CRCs of a segment start from. Different for 2^32 sequence numbers in a row.

@@ -10,7 +10,7 @@ use raft_types::{GroupId, LogIndex};
 
 use super::entries::Location;
 use super::error::WalError;
-use super::format::{RECORD_HEADER_BYTES, RecordError, RecordKind, decode_record};
+use super::format::RecordKind;
 use super::group_index::{GroupIndex, GroupIndexState};
 use super::options::WalOptions;
 use super::shared::{Action, Done, Op, Shared};
@@ -289,25 +289,14 @@ impl GroupLog {
         let Some(segment) = segment else {
             return Ok(None);
         };
-        let cipher = &self.shared.cipher;
-        let end = RECORD_HEADER_BYTES + location.body_bytes as usize;
-        let mut record = vec![0; end + cipher.overhead_bytes()];
-        let offset = u64::from(location.offset);
-        segment.read(&mut record, offset)?;
-        let header = decode_record(&mut record, cipher, segment.salt);
-        let header = header.map_err(|error| match error {
-            RecordError::Decrypt => WalError::Decrypt { path: segment.path.clone(), offset },
-            RecordError::Invalid(reason) => WalError::damaged(&segment.path, offset, reason),
-            RecordError::Kind(kind) => {
-                WalError::damaged(&segment.path, offset, format!("kind {kind}"))
-            }
-        })?;
-        if (header.kind, header.group, header.index) != (RecordKind::Entry, self.group.id.0, index)
+        let read = segment.read_entry(&self.shared.cipher, [self.group.id.0, index], location);
+        if let Err(error) = &read
+            && self.is_at(index, location)
         {
-            let reason = format!("entry {index} of group {} was here", self.group.id);
-            return Err(WalError::damaged(&segment.path, offset, reason));
+            self.group.state.lock().entries.set_damaged(index, true);
+            self.shared.note_damage(&segment, error);
         }
-        Ok(Some(Bytes::from(record).slice(RECORD_HEADER_BYTES..end)))
+        read.map(Some)
     }
 }
 

@@ -3,7 +3,8 @@
 //! Votes and entries are durable here before they are acknowledged. With one log, one sync serves
 //! all groups: everything queued during a sync shares the next one.
 //!
-//! - [`Wal::open`] locks the directory, replays it, truncates a torn tail and rejects corruption.
+//! - [`Wal::open`] locks the directory, replays it and truncates a torn tail. It takes what damaged
+//!   segments said from their outlines, and [`GroupLog::damaged`] names the entries that are lost.
 //! - [`Wal::group`] returns the handle through which a group appends, votes, truncates, purges and
 //!   reads.
 //! - [`Wal::pressure`] names the groups that should purge to free the oldest segments.
@@ -20,6 +21,7 @@
 
 use std::path::Path;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 use raft_env::{Env, Waker};
 use raft_types::GroupId;
@@ -28,6 +30,7 @@ use tokio::sync::oneshot;
 mod cache_window;
 mod capacity;
 mod commit_hint;
+mod damage;
 mod directory;
 mod discovery;
 mod entries;
@@ -39,6 +42,7 @@ mod links;
 mod live_segments;
 mod manifest;
 mod options;
+mod outline;
 mod replay;
 mod retention;
 mod scan;
@@ -49,6 +53,7 @@ mod spares;
 mod stats;
 mod writer;
 
+pub use damage::ScrubPosition;
 use directory::Directory;
 pub use error::WalError;
 use format::SEGMENT_HEADER_BYTES;
@@ -81,20 +86,30 @@ impl Wal {
             .segment_bytes
             .next_multiple_of(SEGMENT_HEADER_BYTES)
             .clamp(*allowed.start(), *allowed.end());
-        let (mut directory, segments) = Directory::open(env, path, options.segment_bytes)?;
-        let recovered = replay::replay(&mut directory, segments, &env.cipher)?;
+        let recover = || {
+            let (mut directory, segments) = Directory::open(env, path, options.segment_bytes)?;
+            replay::replay(&mut directory, segments, &env.cipher).map(|found| (directory, found))
+        };
+        let (directory, recovered) = match recover() {
+            Err(error) if options.discards_damage && error.is_damage() => {
+                tracing::error!(%error, "setting the damaged log aside");
+                Directory::discard_all(env, path)?;
+                recover()?
+            }
+            recovered => recovered?,
+        };
         let groups = recovered.groups.into_iter();
         let groups = groups.map(|(id, state)| (id, GroupIndex::new(id, state)));
         let segments = recovered.segments.into_iter();
-        let segments = segments.map(|segment| (segment.sequence, segment));
+        let segments = segments.map(|segment| (segment.sequence(), segment));
         let shared = Arc::new(Shared::new(
             options,
             env.cipher.clone(),
             groups.collect(),
             segments.collect(),
-            directory.spares().clone(),
+            &directory,
         ));
-        shared.seals.sealed(directory.sealed());
+        shared.seals.sealed(directory.manifest.sealed());
         let mut allocator = directory.allocator();
         let allocator = env.workers.run("wal-spares", Box::new(move || allocator.step()));
         allocator.wake();
@@ -118,6 +133,11 @@ impl Wal {
             groups.entry(id).or_insert_with(new).clone()
         });
         self.handle(group)
+    }
+
+    /// The log of a group, if it is known.
+    pub fn find(&self, id: GroupId) -> Option<GroupLog> {
+        self.shared.groups.read().get(&id).cloned().map(|group| self.handle(group))
     }
 
     /// The groups that are known: those with anything in the log, and those asked for by
@@ -168,12 +188,13 @@ impl Wal {
         self.shared.check().err().unwrap_or(WalError::Closed)
     }
 
-    /// Call this about once a second. It seals the last batch of an idle log, and retries if the
-    /// disk was full.
+    /// Call this about once a second. It has the outline written, seals the last batch of an idle
+    /// log, and retries if the disk was full.
     ///
     /// # Errors
     /// If the log has ended.
     pub fn tick(&self) -> Result<(), WalError> {
+        self.shared.is_outline_due.store(true, Ordering::Relaxed);
         if self.shared.seals.are_due() {
             self.shared.push(self.for_no_group(Action::Seal, None))?;
             self.waker.wake();

@@ -127,7 +127,7 @@ impl Live {
         if self.uses.len() == 1 || oldest.entries > 0 {
             return None;
         }
-        let sequence = oldest.segment.sequence;
+        let sequence = oldest.segment.sequence();
         let mut is_needed = false;
         for key in &oldest.marks {
             if let Some(mark) = self.marks.get(key)
@@ -155,7 +155,7 @@ impl Live {
     }
 
     fn used(&mut self, segment: u64) -> &mut Use {
-        let oldest = self.uses.front().map_or(0, |oldest| oldest.segment.sequence);
+        let oldest = self.uses.front().map_or(0, |oldest| oldest.segment.sequence());
         let at = segment.checked_sub(oldest).and_then(|at| usize::try_from(at).ok());
         at.and_then(|at| self.uses.get_mut(at))
             .expect("a segment is not recycled while something in it is needed")

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! wal.manifest   two slots of 4,096 bytes, written in turn: magic, format version, CRC,
-//!                the directory's number, count u64, prepared u64, sealed u64
+//!                the directory's number, count u64, prepared u64, sealed u64, in doubt u8
 //! ```
 //!
 //! *Prepared* is the newest segment. Without it, a log that lost its newest files would look like a
@@ -36,7 +36,7 @@ pub(super) struct Manifest {
 }
 
 impl Manifest {
-    /// Reads the manifest of `directory`, if there is one.
+    /// Reads the manifest of `directory`, if it has a readable one.
     pub(super) fn read(
         disk: &dyn Disk,
         directory: &Path,
@@ -51,8 +51,9 @@ impl Manifest {
         let mut newest: Option<ManifestSlot> = None;
         for slot in 0..SLOTS {
             let mut bytes = [0; MANIFEST_USED];
-            file.read_exact_at(&mut bytes, slot * SLOT_BYTES)
-                .map_err(|error| WalError::io("read", &path, error))?;
+            if file.read_exact_at(&mut bytes, slot * SLOT_BYTES).is_err() {
+                continue;
+            }
             match ManifestSlot::decode(&bytes) {
                 Ok(slot) if slot.log != log => {
                     return Err(WalError::damaged(&path, 0, "it belongs to another log"));
@@ -64,10 +65,10 @@ impl Manifest {
                 Err(HeaderError::Version(found)) => return Err(WalError::Version { path, found }),
             }
         }
-        match newest {
-            Some(slot) => Ok(Some(Manifest { path, file, slot })),
-            None => Err(WalError::damaged(&path, 0, "neither of its slots is readable")),
+        if newest.is_none() {
+            tracing::warn!(path = %path.display(), "replacing the log's damaged manifest");
         }
+        Ok(newest.map(|slot| Manifest { path, file, slot }))
     }
 
     /// Makes the manifest of a directory that has none. A crash leaves a whole one, or none.
@@ -76,9 +77,10 @@ impl Manifest {
         directory: &Path,
         log: u64,
         prepared: u64,
+        is_in_doubt: bool,
     ) -> Result<Manifest, WalError> {
         let (path, new) = (directory.join(NAME), directory.join(NEW_NAME));
-        let slot = ManifestSlot { log, count: 0, prepared, sealed: 0 };
+        let slot = ManifestSlot { log, count: 0, prepared, sealed: 0, is_in_doubt };
         let file = disk.open(&new, true).map_err(|error| WalError::io("create", &new, error))?;
         let mut manifest = Manifest { path: new.clone(), file, slot };
         for _ in 0..SLOTS {
@@ -100,6 +102,15 @@ impl Manifest {
     /// The newest batch that is known to be durable; 0 before the first.
     pub(super) fn sealed(&self) -> u64 {
         self.slot.sealed
+    }
+
+    pub(super) fn is_in_doubt(&self) -> bool {
+        self.slot.is_in_doubt
+    }
+
+    /// Durably sets whether the log is in doubt. Both slots say so, in case one is damaged later.
+    pub(super) fn set_doubt(&mut self, is_in_doubt: bool) -> Result<(), WalError> {
+        (0..SLOTS).try_for_each(|_| self.write(ManifestSlot { is_in_doubt, ..self.slot }))
     }
 
     /// Notes that segment `prepared` is the newest; durable when it returns.

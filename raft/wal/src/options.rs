@@ -21,6 +21,9 @@ pub struct WalOptions {
     /// With more than this queued,
     /// [`GroupLog::wait_for_capacity`](super::GroupLog::wait_for_capacity) waits.
     pub queue_bytes_max: usize,
+    /// Whether a log that is damaged beyond its outlines is set aside. The log then starts empty
+    /// and in doubt, instead of being rejected.
+    pub discards_damage: bool,
     /// Called after each batch, for metrics.
     pub observer: Option<BatchObserver>,
 }
@@ -68,6 +71,7 @@ impl Default for WalOptions {
             group_cache_bytes: 8 * MIB,
             node_cache_bytes: 64 * MIB,
             queue_bytes_max: 64 * MIB,
+            discards_damage: false,
             observer: None,
         }
     }

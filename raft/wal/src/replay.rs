@@ -1,9 +1,16 @@
 //! Recovery: replays the records of all segments, and truncates the unsynced tail.
+//!
+//! A batch that cannot be read is one of four things:
+//! - It is in the outline. It is replayed from there, and only the bodies of entries may be lost.
+//! - It is the last one, and not sealed: a torn write, which was never acknowledged.
+//! - It is too new for the outline, and more may follow. The log ends there, and is *in doubt*.
+//! - Otherwise both of its copies are lost, and the log is rejected.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 use bytes::Bytes;
 use raft_env::encryption::Cipher;
@@ -15,11 +22,12 @@ use super::error::WalError;
 use super::format::{BATCH_HEADER_BYTES, SEGMENT_HEADER_BYTES};
 use super::group_index::GroupIndexState;
 use super::live_segments::Live;
-use super::scan::{Found, Scanner};
+use super::outline::{self, Item, OutlineWriter, OutlinedBatch, Outlines};
+use super::scan::{CUT_SHORT, Found, Scanner};
 use super::segment::Segment;
 use super::writer::Tail;
-use crate::entries::{DeadEntries, Location};
-use crate::format::RecordKind;
+use crate::entries::Location;
+use crate::format::{RecordHeader, RecordKind};
 use crate::scan::Record;
 
 /// The result of recovery.
@@ -36,214 +44,306 @@ pub(super) fn replay(
     mut segments: Vec<Segment>,
     cipher: &Cipher,
 ) -> Result<Recovered, WalError> {
+    let newest = segments.last().map_or(0, Segment::sequence);
+    let mut is_in_doubt = newest < directory.manifest.prepared();
     if let [only] = segments.as_slice()
-        && directory.sealed() == 0
+        && directory.manifest.sealed() == 0
         && !directory.has_current_size(only)
+        && !is_in_doubt
         && is_empty(only, cipher)?
     {
         directory.discard(only)?;
-        segments = vec![directory.prepare_first(only.sequence)?];
+        segments = vec![directory.prepare_first(only.sequence())?];
     }
     if segments.is_empty() {
-        segments.push(directory.prepare_first(1)?);
+        reject_lost_batches(directory, &End { path: directory.path.clone(), ..End::default() })?;
+        if is_in_doubt {
+            directory.manifest.set_doubt(true)?;
+        }
+        segments.push(directory.prepare_first(directory.manifest.prepared() + 1)?);
     }
     let mut segments = segments.into_iter().map(Arc::new);
-    let first = segments.next();
-    let first = first.expect("one was prepared if there was none");
-    let mut replay = Replay { cipher, groups: BTreeMap::new(), live: Live::new(first.clone()) };
-    // The oldest segment tells where numbering stands; an empty log begins with 1.
-    let mut end = replay.segment(&first, None)?;
-    let mut used = vec![first];
-    let mut next = None;
-    for segment in segments {
-        if next.is_some() {
-            let reason = "it follows an empty segment: batches are missing";
-            return Err(WalError::damaged(&segment.path, 0, reason));
-        }
-        replay.live.advance(segment.clone());
-        let at = replay.segment(&segment, Some(&end))?;
-        if at.position > SEGMENT_HEADER_BYTES {
-            used.push(segment);
-            end = at;
-        } else {
-            replay.live.retreat();
-            next = Arc::into_inner(segment);
-        }
+    let first = segments.next().expect("one was prepared if there was none");
+    let (outlines, live) = (directory.outlines.clone(), Live::new(first.clone()));
+    let mut replay = Replay { cipher, outlines: &outlines, groups: BTreeMap::new(), live };
+    let (mut used, mut next) = replay.segments(first, segments)?;
+    let (active, end) = used.last().expect("the first segment is used");
+    reject_lost_batches(directory, end)?;
+
+    let is_cut_off = end.hides_batches(active)?;
+    let next_hides = match &next {
+        Some((next, at)) => at.hides_batches(next)?,
+        None => false,
+    };
+    is_in_doubt |= is_cut_off || next_hides;
+    if !is_in_doubt && !directory.manifest.is_in_doubt() {
+        replay.reject_gaps(&used[0].0)?;
     }
-    if let Some(unfit) = next.take_if(|next| !directory.has_current_size(next)) {
+    if is_in_doubt {
+        tracing::error!(path = %end.path.display(),
+            "the end of the log may be lost; each replica first asks the others what it had");
+        directory.manifest.set_doubt(true)?;
+        directory.manifest.prepare(next.as_ref().map_or(active, |(next, _)| next).sequence())?;
+    }
+    if is_cut_off {
+        // What follows must never pass for the sequel of a new batch.
+        active.note_damage(&end.error("batches may follow"));
+    }
+    let is_unfit = |next: &Segment| next.is_damaged() || !directory.has_current_size(next);
+    if let Some((unfit, _)) = next.take_if(|(next, _)| next_hides || is_unfit(next)) {
         directory.discard(&unfit)?;
     }
-    replay.reject_gaps(&used[0])?;
-    reject_lost_batches(directory, &end)?;
-    clean_tail(directory, replay.live.active(), next.as_ref(), &end)?;
-    directory.seal(end.next_batch - 1)?;
-    Ok(Recovered {
-        groups: replay.groups,
-        segments: used,
-        live: replay.live,
-        tail: Tail { next, position: end.position, next_batch: end.next_batch },
-    })
+    let next = next.and_then(|(next, _)| Arc::into_inner(next));
+    clean_tail(active, next.as_ref(), end)?;
+    let (position, next_batch) = (end.position, end.next_batch.unwrap_or(1));
+    for (segment, end) in &mut used {
+        end.outline.write(&outlines, segment)?;
+    }
+    outlines.sync()?;
+    directory.manifest.seal(next_batch - 1)?;
+    let (segments, mut ends): (Vec<_>, Vec<_>) = used.into_iter().unzip();
+    let outline = ends.pop().unwrap_or_default().outline;
+    let tail = Tail { next, position, next_batch, outline };
+    Ok(Recovered { groups: replay.groups, segments, live: replay.live, tail })
 }
 
 fn is_empty(segment: &Segment, cipher: &Cipher) -> Result<bool, WalError> {
     let mut scanner = Scanner::new(segment)?;
     let first = scanner.batch(SEGMENT_HEADER_BYTES, cipher)?;
     Ok(!matches!(first, Found::Batch { .. })
+        && !scanner.is_short()
         && scanner.later_batch(SEGMENT_HEADER_BYTES)?.is_none())
 }
 
-/// A sealed batch was durable, so a log that ends before it is corrupt, not torn.
+/// A sealed batch was durable and outlined. A log that ends before it has lost both copies.
 fn reject_lost_batches(directory: &Directory, end: &End) -> Result<(), WalError> {
-    let sealed = directory.sealed();
-    if end.next_batch > sealed || planted(Bug::RotAsTornTail) {
+    let (sealed, next) = (directory.manifest.sealed(), end.next_batch.unwrap_or(1));
+    if next > sealed || planted(Bug::RotAsTornTail) {
         return Ok(());
     }
-    let (offset, what) = end.torn.unwrap_or((end.position, "it ends"));
-    let reason = format!(
-        "{what} where batch {} should be, but batches up to {sealed} were durable",
-        end.next_batch
-    );
-    Err(WalError::damaged(&end.path, offset, reason))
+    Err(end.error(&format!("batch {next} should follow: batches up to {sealed} were durable")))
 }
 
 /// Wipes a torn batch, so that no later recovery accepts it. Also rewrites the last batch and the
 /// headers: after a failed sync they may be only in the page cache. All earlier batches were
 /// synced.
-fn clean_tail(
-    directory: &Directory,
-    active: &Segment,
-    next: Option<&Segment>,
-    end: &End,
-) -> Result<(), WalError> {
+fn clean_tail(active: &Segment, next: Option<&Segment>, end: &End) -> Result<(), WalError> {
     let is_trusted = planted(Bug::CacheTrusted);
     if !is_trusted {
-        active.write_again(directory.log(), end.last_batch.clone())?;
+        active.write_again(end.last_batch.clone())?;
     }
-    if end.position + BATCH_HEADER_BYTES as u64 <= active.capacity {
+    if end.position + BATCH_HEADER_BYTES as u64 <= active.capacity() {
         active.wipe_batch(end.position)?;
     }
     if let Some(next) = next {
         if !is_trusted {
-            next.write_again(directory.log(), 0..0)?;
+            next.write_again(0..0)?;
         }
         next.wipe_batch(SEGMENT_HEADER_BYTES)?;
     }
     active.file.sync_data().map_err(|error| WalError::io("sync", &active.path, error))
 }
 
-/// Where the log ends as far as it was read.
+/// Where a segment ends.
+#[derive(Default)]
 struct End {
     path: PathBuf,
     position: u64,
-    next_batch: u64,
-    /// The byte range of the segment's last batch; empty if it has none.
+    /// Unknown before the log's first batch.
+    next_batch: Option<u64>,
+    /// The byte range of the last batch, unless it is damaged.
     last_batch: Range<u64>,
     /// The offset and description of invalid bytes at the end.
     torn: Option<(u64, &'static str)>,
+    /// Has the batches that the outline lacks.
+    outline: OutlineWriter,
+}
+
+/// A segment that was read.
+type Replayed = (Arc<Segment>, End);
+
+impl End {
+    /// Whether more than a torn write may be lost behind it.
+    fn hides_batches(&self, segment: &Segment) -> Result<bool, WalError> {
+        Ok(match self.torn {
+            _ if planted(Bug::RotAsTornTail) => false,
+            Some((_, CUT_SHORT)) => true,
+            Some(_) => Scanner::new(segment)?.later_batch(self.position)?.is_some(),
+            None => false,
+        })
+    }
+
+    fn error(&self, evidence: &str) -> WalError {
+        let (offset, what) = self.torn.unwrap_or((self.position, "it ends"));
+        WalError::damaged(&self.path, offset, format!("{what}, but {evidence}"))
+    }
 }
 
 struct Replay<'a> {
     cipher: &'a Cipher,
+    outlines: &'a Outlines,
     groups: BTreeMap<GroupId, GroupIndexState>,
     live: Live,
 }
 
 impl Replay<'_> {
-    fn segment(&mut self, segment: &Segment, before: Option<&End>) -> Result<End, WalError> {
-        let mut scanner = Scanner::new(segment)?;
-        let mut position = SEGMENT_HEADER_BYTES;
-        let mut last_batch = position..position;
-        let mut next_batch = before.map(|end| end.next_batch);
-        let torn = loop {
-            match scanner.batch(position, self.cipher)? {
-                Found::Batch { number, records, end } => {
-                    if let Some(expected) = next_batch.filter(|expected| *expected != number) {
-                        return Err(misnumbered(segment, position, before, expected, number));
-                    }
-                    for record in records {
-                        self.record(segment, &record, scanner.body(&record))?;
-                    }
-                    last_batch = position..end.min(segment.capacity);
-                    position = end;
-                    next_batch = Some(number + 1);
-                }
-                Found::Nothing { offset, reason } => {
-                    if let Some(later) = scanner.later_batch(position)?
-                        && !planted(Bug::RotAsTornTail)
-                    {
-                        let reason = format!("{reason}, but batch {later} follows");
-                        return Err(WalError::damaged(&segment.path, offset, reason));
-                    }
-                    break Some((offset, reason));
-                }
-                Found::Full => break None,
+    /// Returns the segments with batches, which include the first, and the prepared one.
+    fn segments(
+        &mut self,
+        first: Arc<Segment>,
+        others: impl Iterator<Item = Arc<Segment>>,
+    ) -> Result<(Vec<Replayed>, Option<Replayed>), WalError> {
+        let mut end = self.segment(&first, &End::default())?;
+        end.next_batch.get_or_insert(1);
+        let (mut used, mut next) = (vec![(first, end)], None::<Replayed>);
+        for segment in others {
+            if let Some((_, empty)) = next {
+                return Err(empty.error("another segment follows"));
             }
-        };
-        Ok(End {
-            path: segment.path.clone(),
-            position,
-            next_batch: next_batch.unwrap_or(1),
-            last_batch,
-            torn,
-        })
+            self.live.advance(segment.clone());
+            let end = self.segment(&segment, &used[used.len() - 1].1)?;
+            if end.position > SEGMENT_HEADER_BYTES {
+                used.push((segment, end));
+            } else {
+                self.live.retreat();
+                next = Some((segment, end));
+            }
+        }
+        Ok((used, next))
     }
 
-    fn record(&mut self, segment: &Segment, record: &Record, body: &[u8]) -> Result<(), WalError> {
-        let (header, offset) = (record.header, record.offset);
-        let group = GroupId(header.group);
-        let index = header.index;
-        if header.kind == RecordKind::Forget {
+    /// Reads a segment's batches. Those that are damaged come from its outline.
+    fn segment(&mut self, segment: &Segment, before: &End) -> Result<End, WalError> {
+        let mut scanner = Scanner::new(segment)?;
+        let (mut outlined, bytes) = outline::read(&*self.outlines.disk, self.cipher, segment);
+        segment.outline_bytes.store(bytes, Ordering::Relaxed);
+        let mut end = End {
+            path: segment.path.clone(),
+            position: SEGMENT_HEADER_BYTES,
+            next_batch: before.next_batch,
+            outline: OutlineWriter::after(outlined.len()),
+            ..End::default()
+        };
+        outlined.retain(|_| !planted(Bug::RotAsTornTail));
+        let mut outlined = outlined.into_iter();
+        loop {
+            let (start, copy) = (end.position, outlined.next());
+            let number = match (scanner.batch(start, self.cipher), copy) {
+                (Ok(Found::Batch { number, records, end: at }), copy)
+                    if copy.as_ref().is_none_or(|copy| copy.end == at) =>
+                {
+                    check_number(before, &end, number)?;
+                    let outline = copy.is_none().then_some(&mut end.outline);
+                    self.batch(segment, &scanner, &records, outline)?;
+                    if copy.is_none() {
+                        end.outline.end_batch(number, at);
+                    }
+                    (end.last_batch, end.position) = (start..at.min(segment.capacity()), at);
+                    number
+                }
+                (Ok(_) | Err(WalError::Io { .. }), Some(copy)) => {
+                    let number = copy.number;
+                    check_number(before, &end, number)?;
+                    let reason = format!("batch {number} is not as it was written");
+                    segment.note_damage(&WalError::damaged(&segment.path, start, reason));
+                    (end.last_batch, end.position) = (0..0, copy.end);
+                    self.outlined_batch(segment, copy)?;
+                    number
+                }
+                (Ok(Found::Nothing { offset, reason }), None) => {
+                    end.torn = Some((offset, reason));
+                    break;
+                }
+                (Ok(_), None) => break,
+                (Err(error), _) => return Err(error),
+            };
+            end.next_batch = Some(number + 1);
+        }
+        if scanner.is_short() {
+            segment.note_damage(&WalError::damaged(&segment.path, end.position, CUT_SHORT));
+        }
+        segment.written_bytes.store(end.position, Ordering::Relaxed);
+        Ok(end)
+    }
+
+    /// Replays the batch that was read last, and adds it to an outline that lacks it.
+    fn batch(
+        &mut self,
+        segment: &Segment,
+        scanner: &Scanner,
+        records: &[Record],
+        mut outline: Option<&mut OutlineWriter>,
+    ) -> Result<(), WalError> {
+        for record in records {
+            let (RecordHeader { kind, group, index, .. }, body) =
+                (record.header, scanner.body(record));
+            let location = Location::of(segment.sequence(), record.offset, body);
+            if let Some(outline) = &mut outline {
+                outline.add(kind, [group, index], location, body);
+            }
+            let body = Bytes::copy_from_slice(if kind == RecordKind::Entry { &[] } else { body });
+            self.record(segment, Item { kind, group, index, location, body })?;
+        }
+        Ok(())
+    }
+
+    /// Replays a damaged batch, and finds out which of its entries are still readable.
+    fn outlined_batch(&mut self, segment: &Segment, batch: OutlinedBatch) -> Result<(), WalError> {
+        for item in batch.items(segment.sequence()) {
+            let Item { kind, group, index, location, .. } = item;
+            self.record(segment, item)?;
+            if kind == RecordKind::Entry
+                && segment.read_entry(self.cipher, [group, index], location).is_err()
+                && let Some(state) = self.groups.get_mut(&GroupId(group))
+            {
+                state.entries.set_damaged(index, true);
+            }
+        }
+        Ok(())
+    }
+
+    fn record(&mut self, segment: &Segment, item: Item) -> Result<(), WalError> {
+        let (Item { kind, index, location, body, .. }, group) = (&item, GroupId(item.group));
+        if *kind == RecordKind::Forget {
             if let Some(mut state) = self.groups.remove(&group) {
                 let end = state.entries.end();
-                self.bury(state.entries.purge(end));
+                self.live.remove_entries(&state.entries.purge(end));
             }
             self.live.forget(group);
             return Ok(());
         }
         let state = self.groups.entry(group).or_default();
-        let body = || Bytes::copy_from_slice(body);
-        match header.kind {
+        match kind {
             RecordKind::Entry => {
-                if state.purged.as_ref().is_some_and(|(last, _)| index <= last.0) {
+                if state.purged.as_ref().is_some_and(|(last, _)| *index <= last.0) {
                     return Ok(());
                 }
-                let location = Location {
-                    segment: segment.sequence,
-                    offset: u32::try_from(offset).expect("segments are smaller than 4 GiB"),
-                    body_bytes: header.body_bytes,
-                };
                 let end = state.entries.end();
-                if !state.entries.recover(index, location) {
+                if !state.entries.recover(*index, *location) {
                     let reason = format!("entry {index} of group {group} is not entry {end}");
-                    return Err(WalError::damaged(&segment.path, offset, reason));
+                    return Err(WalError::damaged(&segment.path, location.offset.into(), reason));
                 }
-                self.live.add_entry(segment.sequence);
+                self.live.add_entry(segment.sequence());
+                return Ok(());
             }
             RecordKind::Truncate => {
-                let dead = state.entries.truncate_recovered(index);
-                self.bury(dead);
+                self.live.remove_entries(&state.entries.truncate_recovered(*index));
+                return Ok(());
             }
             RecordKind::Purge => {
-                state.purged = Some((LogIndex(index), body()));
-                let dead = state.entries.purge(index + 1);
-                self.bury(dead);
-                self.mark(segment, header.kind, group, index, body());
+                state.purged = Some((LogIndex(*index), body.clone()));
+                self.live.remove_entries(&state.entries.purge(index + 1));
             }
-            RecordKind::Vote => {
-                state.vote = Some(body());
-                self.mark(segment, header.kind, group, index, body());
-            }
-            RecordKind::Committed => {
-                state.committed = Some(body());
-                self.mark(segment, header.kind, group, index, body());
-            }
-            RecordKind::Forget => {}
+            RecordKind::Vote => state.vote = Some(body.clone()),
+            RecordKind::Committed => state.committed = Some(body.clone()),
+            RecordKind::Forget | RecordKind::Outline => return Ok(()),
         }
+        self.live.set_mark(group, *kind, *index, body.clone(), segment.sequence());
         Ok(())
     }
 
-    /// Purge marks outlive the segments they were written to, so that entries that begin later
-    /// than just after one were lost with their file.
+    /// Purge marks outlive the segments they were written to. So entries that begin later than just
+    /// after one were lost with their file, unless the end of the log had a later mark.
     fn reject_gaps(&self, oldest: &Segment) -> Result<(), WalError> {
         for (group, state) in &self.groups {
             let (Some((purged, _)), false) = (&state.purged, state.entries.is_empty()) else {
@@ -259,43 +359,15 @@ impl Replay<'_> {
         }
         Ok(())
     }
-
-    fn mark(
-        &mut self,
-        segment: &Segment,
-        kind: RecordKind,
-        group: GroupId,
-        index: u64,
-        body: Bytes,
-    ) {
-        self.live.set_mark(group, kind, index, body, segment.sequence);
-    }
-
-    fn bury(&mut self, dead: DeadEntries) {
-        self.live.remove_entries(&dead);
-    }
 }
 
-/// Batches are missing before this one. They were at the end of the segment before it, if there is
-/// one.
-fn misnumbered(
-    segment: &Segment,
-    position: u64,
-    before: Option<&End>,
-    expected: u64,
-    number: u64,
-) -> WalError {
-    match before {
-        Some(end) if position == SEGMENT_HEADER_BYTES => {
-            let (offset, what) = end.torn.unwrap_or((end.position, "it ends"));
-            let reason = format!(
-                "{what} where batch {expected} should be, but the next segment begins with batch {number}"
-            );
-            WalError::damaged(&end.path, offset, reason)
+/// Rejects a batch that is not the next one. `before` is the end of the segment before its own.
+fn check_number(before: &End, own: &End, number: u64) -> Result<(), WalError> {
+    match own.next_batch.filter(|expected| *expected != number) {
+        Some(expected) => {
+            let end = if own.position == SEGMENT_HEADER_BYTES { before } else { own };
+            Err(end.error(&format!("batch {number} follows in place of batch {expected}")))
         }
-        _ => {
-            let reason = format!("batch {number} is where batch {expected} should be");
-            WalError::damaged(&segment.path, position, reason)
-        }
+        None => Ok(()),
     }
 }

@@ -14,6 +14,9 @@ use super::segment::Segment;
 /// The bytes read at a time when searching for a batch after a bad one.
 const WINDOW_BYTES: usize = 1024 * 1024;
 
+/// The reason of [`Found::Nothing`] if the file is too short to tell.
+pub(super) const CUT_SHORT: &str = "the file ends";
+
 /// A valid record.
 pub(super) struct Record {
     pub(super) header: RecordHeader,
@@ -49,17 +52,22 @@ impl<'a> Scanner<'a> {
     pub(super) fn new(segment: &'a Segment) -> Result<Scanner<'a>, WalError> {
         let bytes =
             segment.file.len().map_err(|error| WalError::io("measure", &segment.path, error))?;
-        Ok(Scanner { segment, end: bytes.min(segment.capacity), buffer: Vec::new() })
+        Ok(Scanner { segment, end: bytes.min(segment.capacity()), buffer: Vec::new() })
+    }
+
+    /// Whether the file is shorter than its segment.
+    pub(super) fn is_short(&self) -> bool {
+        self.end < self.segment.capacity()
     }
 
     /// Reads the batch at `position`.
     pub(super) fn batch(&mut self, position: u64, cipher: &Cipher) -> Result<Found, WalError> {
         let nothing = |offset, reason| Ok(Found::Nothing { offset, reason });
         if position + BATCH_HEADER_BYTES as u64 > self.end {
-            return if self.end == self.segment.capacity {
+            return if self.end == self.segment.capacity() {
                 Ok(Found::Full)
             } else {
-                nothing(position, "the file ends")
+                nothing(position, CUT_SHORT)
             };
         }
         let mut header = [0; BATCH_HEADER_BYTES];
@@ -70,7 +78,7 @@ impl<'a> Scanner<'a> {
         let body_at = position + BATCH_HEADER_BYTES as u64;
         let body_end = body_at + u64::from(header.body_bytes);
         if body_end > self.end {
-            return nothing(position, "the file ends within a batch");
+            return nothing(position, CUT_SHORT);
         }
         self.buffer.resize(header.body_bytes as usize, 0);
         self.segment.read(&mut self.buffer, body_at)?;

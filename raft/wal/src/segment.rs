@@ -3,27 +3,102 @@
 use std::ops::Range;
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
+use bytes::Bytes;
 use raft_env::DiskFile;
+use raft_env::encryption::Cipher;
 use raft_types::planted::{Bug, planted};
 
+use super::entries::Location;
 use super::error::WalError;
-use super::format::{BATCH_HEADER_BYTES, SegmentHeader};
+use super::format::{
+    BATCH_HEADER_BYTES, RECORD_HEADER_BYTES, RecordError, RecordKind, SegmentHeader, decode_record,
+    salt,
+};
 use super::retention::Usage;
 
 /// A segment in use.
 pub(super) struct Segment {
-    pub(super) sequence: u64,
+    pub(super) header: SegmentHeader,
     pub(super) salt: u32,
-    pub(super) capacity: u64,
     pub(super) path: PathBuf,
     pub(super) file: Arc<dyn DiskFile>,
     /// Whether its file is known to have been another segment before.
     pub(super) is_recycled: bool,
     pub(super) usage: Usage,
+    /// Where its durable batches end.
+    pub(super) written_bytes: AtomicU64,
+    /// The valid bytes of its outline.
+    pub(super) outline_bytes: AtomicU64,
+    is_damaged: AtomicBool,
 }
 
 impl Segment {
+    pub(super) fn new(header: SegmentHeader, path: PathBuf, file: Arc<dyn DiskFile>) -> Segment {
+        Segment {
+            header,
+            salt: salt(header.log, header.sequence),
+            path,
+            file,
+            is_recycled: false,
+            usage: Usage::default(),
+            written_bytes: AtomicU64::new(0),
+            outline_bytes: AtomicU64::new(0),
+            is_damaged: AtomicBool::new(false),
+        }
+    }
+
+    pub(super) fn sequence(&self) -> u64 {
+        self.header.sequence
+    }
+
+    pub(super) fn capacity(&self) -> u64 {
+        self.header.capacity
+    }
+
+    pub(super) fn is_damaged(&self) -> bool {
+        self.is_damaged.load(Ordering::Relaxed)
+    }
+
+    /// Retires the segment (`damage.rs`). Returns whether its damage is news.
+    pub(super) fn note_damage(&self, error: &WalError) -> bool {
+        let is_news = !self.is_damaged.swap(true, Ordering::Relaxed);
+        if is_news {
+            tracing::error!(%error, "retiring a damaged segment of the log; check the disk");
+        }
+        is_news
+    }
+
+    /// Reads the entry at `location`, which must be this one.
+    pub(super) fn read_entry(
+        &self,
+        cipher: &Cipher,
+        [group, index]: [u64; 2],
+        location: Location,
+    ) -> Result<Bytes, WalError> {
+        let end = RECORD_HEADER_BYTES + location.body_bytes as usize;
+        let mut record = vec![0; end + cipher.overhead_bytes()];
+        let offset = u64::from(location.offset);
+        self.read(&mut record, offset)?;
+        let header =
+            decode_record(&mut record, cipher, self.salt).map_err(|error| match error {
+                RecordError::Decrypt => WalError::Decrypt { path: self.path.clone(), offset },
+                RecordError::Invalid(reason) => WalError::damaged(&self.path, offset, reason),
+                RecordError::Kind(kind) => {
+                    WalError::damaged(&self.path, offset, format!("kind {kind}"))
+                }
+            })?;
+        let body = Bytes::from(record).slice(RECORD_HEADER_BYTES..end);
+        if (header.kind, header.group, header.index) != (RecordKind::Entry, group, index)
+            || !location.fits(&body)
+        {
+            let reason = format!("entry {index} of group {group} was here");
+            return Err(WalError::damaged(&self.path, offset, reason));
+        }
+        Ok(body)
+    }
+
     pub(super) fn read(&self, buffer: &mut [u8], offset: u64) -> Result<(), WalError> {
         self.file
             .read_exact_at(buffer, offset)
@@ -48,9 +123,8 @@ impl Segment {
 
     /// Rewrites the header and `batch` in place. After a failed sync, the page cache may hold clean
     /// pages that the disk lacks.
-    pub(super) fn write_again(&self, log: u64, batch: Range<u64>) -> Result<(), WalError> {
-        let header = SegmentHeader { log, sequence: self.sequence, capacity: self.capacity };
-        self.write_unsynced(&header.encode(), 0)?;
+    pub(super) fn write_again(&self, batch: Range<u64>) -> Result<(), WalError> {
+        self.write_unsynced(&self.header.encode(), 0)?;
         let length = self.file.len().map_err(|error| WalError::io("measure", &self.path, error))?;
         // A batch's padding may be beyond the end of a file that was cut off.
         let mut bytes = vec![0; batch.end.min(length).saturating_sub(batch.start) as usize];
@@ -58,7 +132,7 @@ impl Segment {
         self.write_unsynced(&bytes, batch.start)
     }
 
-    fn sync(&self) -> Result<(), WalError> {
+    pub(super) fn sync(&self) -> Result<(), WalError> {
         self.file.sync_data().map_err(|error| WalError::io("sync", &self.path, error))
     }
 

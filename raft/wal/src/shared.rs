@@ -14,11 +14,13 @@ use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
 use super::WalOptions;
+use super::directory::Directory;
 use super::entries::DeadEntries;
 use super::error::WalError;
 use super::format::{RecordKind, record_overhead};
 use super::group_index::GroupIndex;
 use super::manifest::Seals;
+use super::outline::Outlines;
 use super::segment::Segment;
 use super::spares::Spares;
 use super::stats::Counters;
@@ -44,6 +46,8 @@ pub(super) enum Action {
     Forget { dead: DeadEntries },
     /// Seals everything before it. The group is ignored.
     Seal,
+    /// See [`Wal::end_doubt`](super::Wal::end_doubt). The group is ignored.
+    EndDoubt,
     /// Closes the log cleanly. The group is ignored.
     Close,
 }
@@ -56,7 +60,7 @@ impl Op {
             Action::Append { bodies, .. } => bodies.iter().map(|body| overhead + body.len()).sum(),
             Action::Mark { body, .. } => overhead + body.len(),
             Action::Truncate { .. } | Action::Forget { .. } => overhead,
-            Action::Seal | Action::Close => 0,
+            Action::Seal | Action::EndDoubt | Action::Close => 0,
         }
     }
 
@@ -66,9 +70,8 @@ impl Op {
         match &self.action {
             Action::Append { bodies, .. } => bodies.iter().map(|body| body.len() + OVERHEAD).sum(),
             Action::Mark { body, .. } => body.len() + OVERHEAD,
-            Action::Truncate { .. } | Action::Forget { .. } | Action::Seal | Action::Close => {
-                OVERHEAD
-            }
+            Action::Truncate { .. } | Action::Forget { .. } => OVERHEAD,
+            Action::Seal | Action::EndDoubt | Action::Close => OVERHEAD,
         }
     }
 }
@@ -91,6 +94,10 @@ pub(super) struct Shared {
     pub(super) counters: Counters,
     pub(super) seals: Seals,
     pub(super) spares: Arc<Spares>,
+    pub(super) outlines: Arc<Outlines>,
+    /// Whether the writer should hand over what it has outlined.
+    pub(super) is_outline_due: AtomicBool,
+    pub(super) is_in_doubt: AtomicBool,
     /// Whether the queue is waiting for disk space.
     pub(super) is_stalled: AtomicBool,
     /// The free bytes in the active and the prepared segment.
@@ -108,17 +115,23 @@ impl Shared {
         cipher: Cipher,
         groups: BTreeMap<GroupId, Arc<GroupIndex>>,
         segments: FxHashMap<u64, Arc<Segment>>,
-        spares: Arc<Spares>,
+        directory: &Directory,
     ) -> Shared {
+        let counters = Counters::default();
+        let damaged = segments.values().filter(|segment| segment.is_damaged()).count();
+        counters.damaged_segments.store(damaged as u64, Ordering::Relaxed);
         Shared {
             options,
             cipher,
             groups: RwLock::new(groups),
             first_segment: AtomicU64::new(segments.keys().copied().min().unwrap_or(0)),
             segments: RwLock::new(segments),
-            counters: Counters::default(),
+            counters,
             seals: Seals::default(),
-            spares,
+            spares: directory.spares().clone(),
+            outlines: directory.outlines.clone(),
+            is_outline_due: AtomicBool::new(false),
+            is_in_doubt: AtomicBool::new(directory.manifest.is_in_doubt()),
             is_stalled: AtomicBool::new(false),
             tail_bytes: AtomicU64::new(0),
             queue: Mutex::default(),
@@ -138,6 +151,11 @@ impl Shared {
         self.queued_bytes.fetch_add(op.bytes(), Ordering::Relaxed);
         queue.ops.push_back(op);
         Ok(())
+    }
+
+    pub(super) fn note_damage(&self, segment: &Segment, error: &WalError) {
+        let is_news = segment.note_damage(error);
+        self.counters.damaged_segments.fetch_add(is_news.into(), Ordering::Relaxed);
     }
 
     /// Why the log has ended, if it has.

@@ -33,10 +33,12 @@ impl Wal {
     /// caller should checkpoint and purge them. On a full disk the budget is one segment.
     pub fn pressure(&self) -> Vec<GroupId> {
         let allowed = self.budget() as u64 * self.segment_bytes();
-        let Some((excess, _)) = self.bytes_from().into_iter().rfind(|(_, bytes)| *bytes > allowed)
-        else {
-            return Vec::new();
-        };
+        let excess = self.bytes_from().into_iter().rfind(|(_, bytes)| *bytes > allowed);
+        excess.map_or_else(Vec::new, |(segment, _)| self.pinning(segment))
+    }
+
+    /// The groups with entries in this segment or an older one, oldest first.
+    pub(super) fn pinning(&self, segment: u64) -> Vec<GroupId> {
         let mut pinning: Vec<(u64, GroupId)> = self
             .shared
             .groups
@@ -44,7 +46,7 @@ impl Wal {
             .values()
             .filter_map(|group| {
                 let first = group.state.lock().entries.oldest_segment()?;
-                (first <= excess).then_some((first, group.id))
+                (first <= segment).then_some((first, group.id))
             })
             .collect();
         pinning.sort_unstable();
@@ -73,7 +75,7 @@ impl Wal {
     fn bytes_from(&self) -> BTreeMap<u64, u64> {
         let segments = self.shared.segments.read();
         let mut sizes: BTreeMap<u64, u64> =
-            segments.values().map(|segment| (segment.sequence, segment.capacity)).collect();
+            segments.values().map(|segment| (segment.sequence(), segment.capacity())).collect();
         let (usual, mut sum) = (self.segment_bytes(), 0);
         for (age, bytes) in sizes.values_mut().rev().enumerate() {
             sum += if age == 0 { usual } else { usual.max(*bytes) };

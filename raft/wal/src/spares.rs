@@ -22,6 +22,7 @@ use raft_env::{Disk, is_no_space};
 
 use super::discovery::FreeFile;
 use super::error::WalError;
+use super::outline::Outlines;
 
 /// Files that only an emergency may use.
 pub(super) const RESERVE_FILES: usize = 2;
@@ -99,6 +100,7 @@ impl Spares {
 pub(super) struct SpareAllocator {
     spares: Arc<Spares>,
     disk: Arc<dyn Disk>,
+    outlines: Arc<Outlines>,
     directory: PathBuf,
     segment_bytes: u64,
     /// The number in the next file name, higher than all existing ones.
@@ -108,19 +110,24 @@ pub(super) struct SpareAllocator {
 impl SpareAllocator {
     pub(super) fn new(
         spares: Arc<Spares>,
-        disk: Arc<dyn Disk>,
+        outlines: Arc<Outlines>,
         directory: PathBuf,
         segment_bytes: u64,
         next_name: u64,
     ) -> SpareAllocator {
-        SpareAllocator { spares, disk, directory, segment_bytes, next_name }
+        let disk = outlines.disk.clone();
+        SpareAllocator { spares, disk, outlines, directory, segment_bytes, next_name }
     }
 
-    /// Makes a file, if one is wanted.
+    /// Syncs the outlines, and makes a file if one is wanted.
     pub(super) fn step(&mut self) {
         let spares = self.spares.clone();
         let has_ended = spares.has_ended.lock();
         if *has_ended || spares.failure().is_some() {
+            return;
+        }
+        if let Err(error) = self.outlines.sync() {
+            *spares.failure.lock() = Some(error);
             return;
         }
         if !self.spares.are_wanted() {

@@ -35,6 +35,8 @@ pub struct WalStats {
     pub queued_bytes: u64,
     /// Segments that hold something a group needs, the active one included.
     pub live_segments: u64,
+    /// Segments in which damage was found.
+    pub damaged_segments: u64,
 }
 
 /// Histograms of the batches since the log was opened.
@@ -61,6 +63,7 @@ pub(super) struct Counters {
     records: BatchRecords,
     bytes: BatchBytes,
     pub(super) live_segments: AtomicU64,
+    pub(super) damaged_segments: AtomicU64,
 }
 
 impl Counters {
@@ -87,6 +90,7 @@ impl Counters {
             sync_ns: batches.sync_ns.sum,
             queued_bytes,
             live_segments: self.live_segments.load(Ordering::Relaxed),
+            damaged_segments: self.damaged_segments.load(Ordering::Relaxed),
         }
     }
 }

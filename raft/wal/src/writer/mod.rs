@@ -19,6 +19,7 @@ use super::entries::Location;
 use super::error::WalError;
 use super::format::{BATCH_HEADER_BYTES, record_overhead};
 use super::live_segments::Live;
+use super::outline::OutlineWriter;
 use super::retention::Retention;
 use super::segment::Segment;
 use super::shared::{Op, Shared};
@@ -45,6 +46,8 @@ pub(super) struct Tail {
     pub(super) position: u64,
     /// Its number.
     pub(super) next_batch: u64,
+    /// The outline of the active segment.
+    pub(super) outline: OutlineWriter,
 }
 
 pub(super) struct Writer {
@@ -122,12 +125,19 @@ impl Writer {
             return Err(failure);
         }
         let has_written = self.write_batch()?;
+        if self.shared.is_outline_due.swap(false, Ordering::Relaxed) {
+            self.write_outline()?;
+            self.allocator.wake();
+        }
         let has_freed = self.tidy()?;
         Ok(has_written || has_freed)
     }
 
     /// Whether anything was written.
     fn write_batch(&mut self) -> Result<bool, WalError> {
+        if self.live.active().is_damaged() {
+            self.tail.position = self.live.active().capacity();
+        }
         let (bytes, records) = self.live.carry_size();
         let overhead = record_overhead(&self.shared.cipher);
         let carry = match self.has_room(overhead * records + bytes, 0)? {
@@ -206,6 +216,10 @@ impl Writer {
                 self.seal_asked = true;
                 Ok(())
             }
+            Action::EndDoubt => self.flush().and_then(|()| match &mut self.directory {
+                Some(directory) => directory.manifest.set_doubt(false),
+                None => Ok(()),
+            }),
         };
         self.in_flight.push(op);
         result
@@ -233,17 +247,15 @@ impl Writer {
     ) -> Result<(), WalError> {
         let needed = record_overhead(&self.shared.cipher) + body.len();
         let batch_bytes = |buffer: &Vec<u8>| aligned(buffer.len() + needed) as u64;
-        while self.tail.position + batch_bytes(&self.buffer) > self.live.active().capacity {
+        while self.tail.position + batch_bytes(&self.buffer) > self.live.active().capacity() {
             self.flush()?;
             self.rotate()?;
         }
         let segment = self.live.active();
         let offset = self.tail.position + self.buffer.len() as u64;
-        self.placed.push(Location {
-            segment: segment.sequence,
-            offset: u32::try_from(offset).expect("segments are smaller than 4 GiB"),
-            body_bytes: body.len() as u32,
-        });
+        let location = Location::of(segment.sequence(), offset, body);
+        self.placed.push(location);
+        self.tail.outline.add(kind, [group.0, index], location, body);
         let cipher = &self.shared.cipher;
         encode_record(&mut self.buffer, cipher, segment.salt, kind, group.0, index, body);
         self.records += 1;
@@ -282,6 +294,8 @@ impl Writer {
         if let Some(observer) = &self.shared.options.observer {
             observer(stats);
         }
+        segment.written_bytes.store(end, Ordering::Release);
+        self.tail.outline.end_batch(self.tail.next_batch, end);
         self.tail.position = end;
         self.tail.next_batch += 1;
         self.buffer.truncate(BATCH_HEADER_BYTES);
@@ -312,7 +326,7 @@ impl Writer {
                 self.live.forget(group);
                 1
             }
-            Action::Seal => 0,
+            Action::Seal | Action::EndDoubt => 0,
             Action::Close => {
                 self.close();
                 0

@@ -19,8 +19,8 @@ const BLOCK_BYTES: u64 = 4 << 10;
 /// Where the write of a batch should end, with zeros after it. To write part of a block that is not
 /// cached, the kernel would first read the block from the disk.
 pub(super) fn padded_end(segment: &Segment, batch_end: u64) -> u64 {
-    match segment.capacity > STRETCH_BYTES {
-        true => batch_end.next_multiple_of(BLOCK_BYTES).min(segment.capacity),
+    match segment.capacity() > STRETCH_BYTES {
+        true => batch_end.next_multiple_of(BLOCK_BYTES).min(segment.capacity()),
         false => batch_end,
     }
 }
@@ -55,8 +55,8 @@ impl Uncached {
     }
 
     fn enter(&mut self, segment: &Segment) {
-        if self.sequence != segment.sequence {
-            (self.sequence, self.offset) = (segment.sequence, 0);
+        if self.sequence != segment.sequence() {
+            (self.sequence, self.offset) = (segment.sequence(), 0);
             self.spared.clear();
         }
     }

@@ -8,19 +8,32 @@ use super::Writer;
 use crate::directory::Need;
 use crate::error::WalError;
 use crate::format::SEGMENT_HEADER_BYTES;
+use crate::outline::OutlineWriter;
 
 impl Writer {
     pub(super) fn seal(&mut self) -> Result<(), WalError> {
         let durable = self.tail.next_batch - 1;
         self.shared.seals.durable(durable);
-        if std::mem::take(&mut self.seal_asked)
-            && let Some(directory) = &mut self.directory
-            && directory.sealed() < durable
+        if !std::mem::take(&mut self.seal_asked) {
+            return Ok(());
+        }
+        self.write_outline()?;
+        self.shared.outlines.sync()?;
+        if let Some(directory) = &mut self.directory
+            && directory.manifest.sealed() < durable
         {
-            directory.seal(durable)?;
+            directory.manifest.seal(durable)?;
             self.shared.seals.sealed(durable);
         }
         Ok(())
+    }
+
+    /// A full disk keeps its last bytes for the checkpoints that free space.
+    pub(super) fn write_outline(&mut self) -> Result<(), WalError> {
+        if self.directory.is_none() || self.shared.spares.is_disk_full() {
+            return Ok(());
+        }
+        self.tail.outline.write(&self.shared.outlines, self.live.active())
     }
 
     /// Switches to the next segment.
@@ -32,8 +45,10 @@ impl Writer {
             let path = &self.live.active().path;
             return Err(WalError::io("continue after", path, full));
         };
+        self.write_outline()?;
+        self.tail.outline = OutlineWriter::default();
         let next = Arc::new(next);
-        self.shared.segments.write().insert(next.sequence, next.clone());
+        self.shared.segments.write().insert(next.sequence(), next.clone());
         self.live.advance(next);
         self.tail.position = SEGMENT_HEADER_BYTES;
         self.allocator.wake();
@@ -45,7 +60,7 @@ impl Writer {
         if self.tail.next.is_none()
             && let Some(directory) = &mut self.directory
         {
-            let sequence = self.live.active().sequence + 1;
+            let sequence = self.live.active().sequence() + 1;
             self.tail.next = directory.prepare(sequence, need)?;
         }
         Ok(())
@@ -80,7 +95,7 @@ impl Writer {
         }
         let has_freed = self.live.segments() < before;
         self.report_segments();
-        if self.tail.position > self.live.active().capacity / 2 {
+        if self.tail.position > self.live.active().capacity() / 2 {
             self.prepare(Need::Later)?;
         }
         Ok(has_freed)
@@ -91,9 +106,9 @@ impl Writer {
             return Ok(());
         };
         while let Some(unneeded) = self.live.take_unneeded() {
-            self.shared.segments.write().remove(&unneeded.sequence);
+            self.shared.segments.write().remove(&unneeded.sequence());
             directory.recycle(&unneeded)?;
-            self.shared.first_segment.store(unneeded.sequence + 1, Ordering::Release);
+            self.shared.first_segment.store(unneeded.sequence() + 1, Ordering::Release);
         }
         Ok(())
     }
@@ -102,8 +117,8 @@ impl Writer {
         let segments = self.live.segments() as u64;
         let gauge = &self.shared.counters.live_segments;
         gauge.store(segments, Ordering::Relaxed);
-        let next = self.tail.next.as_ref().map_or(0, |next| next.capacity);
-        let left = self.live.active().capacity.saturating_sub(self.tail.position);
+        let next = self.tail.next.as_ref().map_or(0, |next| next.capacity());
+        let left = self.live.active().capacity().saturating_sub(self.tail.position);
         self.shared.tail_bytes.store(left + next, Ordering::Relaxed);
     }
 }

@@ -34,12 +34,12 @@ impl Zeros {
         padded: u64,
     ) -> Result<(), WalError> {
         self.mean_batch_bytes = (7 * self.mean_batch_bytes + batch.end - batch.start) / 8;
-        let was_written = segment.is_recycled || (segment.sequence, batch.end) <= self.end;
+        let was_written = segment.is_recycled || (segment.sequence(), batch.end) <= self.end;
         if was_written || self.mean_batch_bytes >= SMALL_BATCH_BYTES {
             return Ok(());
         }
-        let end = batch.end.next_multiple_of(STRETCH_BYTES).min(segment.capacity);
-        self.end = (segment.sequence, end);
+        let end = batch.end.next_multiple_of(STRETCH_BYTES).min(segment.capacity());
+        self.end = (segment.sequence(), end);
         match end.saturating_sub(padded) as usize {
             0 => Ok(()),
             length => segment.write_unsynced(&ZEROS[..length], padded),
