@@ -26,7 +26,7 @@ pub(super) struct Storage {
     #[arg(long, env = "MILLRACE_SEGMENT_BYTES", value_name = "BYTES")]
     #[arg(default_value_t = WalOptions::default().segment_bytes)]
     segment_bytes: u64,
-    /// Rate at which stored payloads are checked for damage, in bytes per second; 0 turns the
+    /// Rate at which stored data is checked for damage, in bytes per second; 0 turns the
     /// scrubber off.
     #[arg(long, env = "MILLRACE_SCRUB_BYTES_PER_SECOND", value_name = "BYTES")]
     #[arg(default_value_t = ScrubOptions::default().bytes_per_second)]
@@ -35,6 +35,10 @@ pub(super) struct Storage {
     #[arg(long, env = "MILLRACE_SCRUB_PAUSE_SECONDS", value_name = "SECONDS")]
     #[arg(default_value_t = ScrubOptions::default().pause.as_secs())]
     scrub_pause_seconds: u64,
+    /// If the log is damaged beyond repair, set it aside and start with the checkpoints. What only
+    /// this node's log had is lost. Without such damage, the flag has no effect.
+    #[arg(long, env = "MILLRACE_DISCARD_DAMAGED_LOG")]
+    discard_damaged_log: bool,
     /// Bandwidth limit for sending snapshots, in bytes per second; 0 means unlimited.
     #[arg(long, env = "MILLRACE_SNAPSHOT_BYTES_PER_SECOND", value_name = "BYTES")]
     #[arg(default_value_t = SnapshotOptions::default().bytes_per_second)]
@@ -44,7 +48,11 @@ pub(super) struct Storage {
 impl Storage {
     pub(super) fn wal(&self, wrong: &mut ConfigErrors) -> WalOptions {
         let segment_bytes = wrong.within("--segment-bytes", self.segment_bytes, SEGMENT_BYTES);
-        WalOptions { segment_bytes, ..WalOptions::default() }
+        WalOptions {
+            segment_bytes,
+            discards_damage: self.discard_damaged_log,
+            ..WalOptions::default()
+        }
     }
 
     pub(super) fn checkpoint_bytes(&self, wrong: &mut ConfigErrors) -> u64 {

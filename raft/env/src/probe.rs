@@ -45,8 +45,12 @@ pub trait Probe: Send + Sync {
     /// The group was deleted, and this replica's log, vote and state are removed.
     fn forgotten(&self, group: GroupId);
 
-    /// The group left this node, and this replica's log, vote and state are removed.
+    /// The group left this node, and this replica's log, vote and state are removed. Also before a
+    /// replica opens whose log is in doubt.
     fn left(&self, group: GroupId);
+
+    /// The node's log was found damaged or in doubt at its start.
+    fn log_damaged(&self) {}
 
     /// A replica opened with this state.
     fn opened(&self, group: GroupId, kept: RecoveredState);

@@ -16,16 +16,16 @@ use std::collections::BTreeSet;
 use std::io;
 
 use bytes::Bytes;
+use openraft::EntryPayload;
 use openraft::async_runtime::WatchReceiver;
 use openraft::entry::RaftEntry;
 use openraft::storage::{RaftLogStorage, RaftLogStorageExt};
-use openraft::{EntryPayload, RaftLogReader};
 use tokio::sync::watch;
 
 use super::log::LogStore;
-use super::open::{cut_contradiction, load};
+use super::open::{OpenError, accept_losses, cut_contradiction, load};
 use super::types::{Entry, LeaderId, LogId, Membership, Vote, log_id};
-use super::{Group, GroupDeps, members, wire};
+use super::{Group, GroupDeps, members, peer_logs, wire};
 use crate::machine::{Machine, MachineKind, Skip};
 use crate::planted::{Bug, planted};
 use crate::types::{GroupId, NodeId};
@@ -161,17 +161,14 @@ impl OnDisk {
 
 /// Reads a group's log from disk; `None` if it has none.
 pub(crate) async fn on_disk(deps: &GroupDeps, id: GroupId) -> io::Result<Option<OnDisk>> {
-    let mut log = LogStore::new(deps.wal.group(id), deps.env.io.clone());
-    let Some(last) = log.get_log_state().await?.last_log_id else {
-        return Ok(None);
-    };
-    let vote = log.read_vote().await?.map_or(0, |vote| vote.leader_id.term);
-    Ok(Some(OnDisk { last: (last.index, *last.leader_id), vote }))
+    let log = deps.wal.group(id);
+    let (vote, last, _) = deps.env.io.run(move || peer_logs::end(&log)).await??;
+    Ok(last.map(|last| OnDisk { last: (last.index, *last.leader_id), vote }))
 }
 
-/// Durably starts an epoch with this closed replica as the only member. Safe to retry. It loads the
-/// state first, because a replica that cannot open must not continue alone. An unused one starts
-/// with the entry of its `founders`.
+/// Durably starts an epoch with this closed replica as the only member. Safe to retry. A damaged
+/// one first gives up what it has lost (`open/accept.rs`). An unused one starts with the entry of
+/// its `founders`.
 pub(crate) async fn begin(
     deps: &GroupDeps,
     id: GroupId,
@@ -193,13 +190,13 @@ pub(crate) async fn begin(
     let log = LogStore::new(deps.wal.group(id), deps.env.io.clone());
     let mut log = log.watched(deps.env.probe.clone());
     if of_term(had.last.1) < epoch {
+        accept_losses(deps, kind, &mut log, epoch).await.map_err(|error| match error {
+            OpenError::NoState(_) => io::ErrorKind::StorageFull.into(),
+            error => io::Error::other(error),
+        })?;
         let applied = load(deps, id, kind).await.map_err(io::Error::other)?;
         let applied = applied.and_then(|replica| replica.view(|s| s.applied));
-        let purged = log.last_purged_index();
-        if purged.is_some_and(|purged| applied.is_none_or(|applied| applied.index < purged)) {
-            return Err(nothing(id, "no state that its log goes on from"));
-        }
-        let mut last = had.last.0;
+        let mut last = log.get_log_state().await?.last_log_id.map_or(0, |last| last.index);
         if let Some(applied) = applied {
             cut_contradiction(&mut log, &applied).await.map_err(io::Error::other)?;
             if applied.index > last {

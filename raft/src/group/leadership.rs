@@ -172,11 +172,15 @@ impl Group {
         asked.map_err(|_| ProposeError::Stopped)
     }
 
-    /// Starts an election now. Does nothing while the replica has granted a lease to a live leader.
+    /// Starts an election now. Does nothing while the replica has granted a lease to a live leader,
+    /// or may lack an entry that it has acknowledged.
     ///
     /// # Errors
     /// If the replica has stopped.
     pub async fn campaign(&self) -> Result<(), ProposeError> {
+        if !self.has_reached_floor() {
+            return Ok(());
+        }
         let Some(_ballot) = self.grant.begin_ballot(&self.deps.liveness, None) else {
             return Ok(());
         };

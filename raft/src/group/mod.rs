@@ -2,7 +2,8 @@
 //! [`Group`].
 //!
 //! 1. **Open** (`open`): load the checkpoint and the log. Initial members start with the same entry
-//!    (`members.rs`). A replica that joins, or lost its checkpoint, first fetches a snapshot.
+//!    (`members.rs`). A replica that joins first fetches a snapshot. A damaged one first fetches
+//!    what it lacks (`open/repair.rs`).
 //! 2. **Elect**: openraft elects a leader. It holds a lease while a majority answers
 //!    (`leader_lease.rs`, `restart_lease.rs`), and may then read its own state (`leadership.rs`). A
 //!    quiet group sends no heartbeats (`quiescence.rs`).
@@ -44,6 +45,7 @@ use crate::wal::GroupLog;
 mod backpressure;
 mod changes;
 mod clock_skew;
+mod damage;
 mod dirty;
 pub mod entry;
 pub mod epoch;
@@ -58,6 +60,7 @@ mod network;
 mod open;
 mod park;
 mod payloads;
+mod peer_logs;
 mod progress;
 mod proposer;
 mod quiescence;
@@ -77,6 +80,8 @@ mod wire;
 
 use backpressure::Backpressure;
 pub use backpressure::Growth;
+pub(crate) use damage::Doubts;
+pub use damage::{Damage, Loss};
 use dirty::DirtyFlag;
 pub(crate) use dirty::DirtyGroups;
 pub(crate) use idempotency_budget::{BudgetTracker, IdempotencyBudget};
@@ -86,10 +91,12 @@ pub(crate) use log_compaction::Pressure;
 use log_reversion::Repair;
 pub(crate) use log_reversion::Reversions;
 pub use members::{InitialMembers, Origin};
-pub(crate) use open::{Closed, GroupDeps, open};
+pub(crate) use open::{Closed, GroupDeps, assess, open};
 pub use open::{OpenError, Timing};
 pub use park::LastEntry;
 pub(crate) use park::last_parked;
+pub(crate) use payloads::closed_payloads;
+pub(crate) use peer_logs::{Others, describe};
 pub use progress::{Follower, Progress};
 pub(crate) use proposer::InFlight;
 pub use proposer::{COMMAND_BYTES_MAX, Load, Proposals};
@@ -167,6 +174,10 @@ pub struct Group {
     superseded: watch::Sender<u64>,
     /// The epoch of its log when it opened, if it had one.
     opened_in: Option<u64>,
+    /// The last entry that it may have acknowledged and lost. It helps to elect no shorter log.
+    floor: Option<types::LogId>,
+    /// Set while it asks whether it may close for a repair (`groups/repair.rs`).
+    pub(crate) wants_to_close: AtomicBool,
 }
 
 impl Group {
@@ -262,6 +273,18 @@ impl Group {
         }
     }
 
+    /// Whether its log is as long as any that it may have lost.
+    pub(crate) fn has_reached_floor(&self) -> bool {
+        self.floor.is_none()
+            || self.floor <= self.last_entry().map(|(i, term)| types::log_id(term, i))
+    }
+
+    /// Writes a whole checkpoint in place of one that was set aside.
+    pub(crate) async fn rewrite_checkpoint(&self) {
+        // The fault check finds a stopped replica.
+        let _ = self.raft.trigger().snapshot().await;
+    }
+
     /// The replica's fault, if it has one.
     pub fn fault(&self) -> Option<Fault> {
         if let Some(broken) = self.replica.broken() {
@@ -270,6 +293,10 @@ impl Group {
         let metrics = self.metrics.borrow_watched();
         match &metrics.running_state {
             Err(Fatal::Panicked) => Some(Fault::task_ended("its Raft task has panicked")),
+            Err(fault) if !self.log.damaged().is_empty() => {
+                let reason = format!("its log is damaged: {fault}");
+                Some(Fault::Broken(Broken { cause: Cause::Damage, index: None, reason }))
+            }
             Err(fault) => Some(Fault::Storage(fault.to_string())),
             Ok(()) if self.replica.has_ended() => Some(Fault::task_ended("its task has ended")),
             Ok(()) => None,

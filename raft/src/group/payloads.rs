@@ -1,21 +1,25 @@
-//! Exchanges single payloads between replicas, to repair damaged ones.
+//! Exchanges payloads between replicas, to repair damaged ones.
 //!
 //! A payload never changes, and only committed entries make one. So any replica that has its number
 //! has the same bytes, whether it leads or lags. Only a recovery can give a number to another
 //! payload, so both states must be of one epoch.
 
+use std::io;
 use std::time::Duration;
 
 use bytes::Bytes;
 use futures::stream::{FuturesUnordered, Stream};
 use tonic::Status;
 
-use super::{Group, epoch};
+use super::entry::decode_log_id;
+use super::peer_logs::WANTED_MAX;
+use super::{Group, GroupDeps, epoch, wire};
 use crate::machine::row::numbered_key;
 use crate::machine::{Machine, MessageRow, Position, RowValue, tables};
 use crate::peers::pb;
 use crate::peers::snapshot::Connection;
-use crate::types::NodeId;
+use crate::store::ANSWER_BYTES;
+use crate::types::{GroupId, NodeId};
 
 /// The timeout for a peer's copy. The peer may have to open its replica first.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(5);
@@ -32,19 +36,28 @@ impl Group {
         }
     }
 
-    /// Reads a payload for a peer. It waits for no repair, which might wait for that peer.
-    pub(super) async fn serve_payload(
+    /// Reads payloads for a peer. It waits for no repair, which might wait for that peer.
+    pub(super) async fn serve_payloads(
         &self,
         request: pb::PayloadRequest,
     ) -> Result<pb::PayloadReply, Status> {
-        let (before, row) = (self.applied_epoch(), self.payload(request.number)?);
+        let before = self.applied_epoch();
+        let rows = request.numbers.iter().take(WANTED_MAX).map(|number| self.payload(*number));
+        let rows = rows.collect::<Result<Vec<_>, _>>()?;
         if [before, self.applied_epoch()] != [request.epoch; 2] {
-            return Err(Status::failed_precondition("this replica is in another epoch"));
+            return Err(other_epoch());
         }
-        let row = row.ok_or_else(|| Status::out_of_range("this replica lacks the payload"))?;
-        let record = self.deps.env.io.run(move || row.record()).await?;
-        let record = record.map_err(|error| Status::data_loss(error.to_string()))?;
-        Ok(pb::PayloadReply { record: record.into() })
+        let read = move || {
+            let mut bytes = 0;
+            let records = rows.into_iter().map_while(|row| {
+                let record =
+                    (bytes < ANSWER_BYTES).then(|| row?.record().ok())?.unwrap_or_default();
+                bytes += record.len();
+                Some(Bytes::from(record))
+            });
+            records.collect()
+        };
+        Ok(paced(&self.deps, self.deps.env.io.run(read).await?).await)
     }
 
     /// Asks all members for a payload's record. This one may still have it in memory.
@@ -56,7 +69,10 @@ impl Group {
         let ask = move |node| async move {
             let reply = tokio::time::timeout(FETCH_TIMEOUT, self.fetch_payload(node, number)).await;
             let reply = reply.unwrap_or_else(|_| Err(Status::deadline_exceeded("no answer")));
-            (node, reply.map(|reply| reply.record))
+            let record =
+                |mut reply: pb::PayloadReply| reply.records.pop().filter(|it| !it.is_empty());
+            let none = || Status::data_loss("it has no good copy");
+            (node, reply.and_then(|reply| record(reply).ok_or_else(none)))
         };
         voters.into_iter().chain(learners).map(ask).collect::<FuturesUnordered<_>>()
     }
@@ -67,18 +83,49 @@ impl Group {
             cluster: self.deps.peers.cluster(),
             to: node.0,
             from: self.me.0,
-            number,
+            numbers: vec![number],
             epoch: self.applied_epoch(),
         };
         if node == self.me {
-            return self.serve_payload(request).await;
+            return self.serve_payloads(request).await;
         }
-        Connection::to(&self.deps.peers, node).await?.read_payload(request).await
+        Connection::to(&self.deps.peers, node).await?.read_payloads(request).await
     }
 
     fn applied_epoch(&self) -> u64 {
         epoch::of_term(self.replica.view(|state| state.applied.map_or(0, |id| *id.leader_id)))
     }
+}
+
+/// Reads payloads for a peer from the files of a replica that cannot open.
+pub(crate) async fn closed_payloads(
+    deps: &GroupDeps,
+    mut request: pb::PayloadRequest,
+) -> Result<pb::PayloadReply, Status> {
+    let id = GroupId(request.group);
+    request.numbers.truncate(WANTED_MAX);
+    let (header, records) = deps.checkpointer.remains(&deps.env, id, request.numbers).await?;
+    let applied = match (header, deps.wal.find(id).and_then(|log| log.purged())) {
+        (Some(header), _) => wire::header_from(&header, deps.env.level)?.0.last_log_id,
+        (None, Some((_, purged))) => Some(decode_log_id(purged).map_err(io::Error::from)?),
+        (None, None) => None,
+    };
+    if epoch::of_term(applied.map_or(0, |id| *id.leader_id)) != request.epoch {
+        return Err(other_epoch());
+    }
+    Ok(paced(deps, records).await)
+}
+
+/// Whole chunks count as snapshots do. A client may be waiting for a single payload.
+async fn paced(deps: &GroupDeps, records: Vec<Bytes>) -> pb::PayloadReply {
+    if records.len() > 1 {
+        deps.throttle.pass(records.iter().map(Bytes::len).sum()).await;
+    }
+    pb::PayloadReply { records }
+}
+
+fn other_epoch() -> Status {
+    Status::failed_precondition("this replica is in another epoch")
 }
 
 fn find(machine: &Machine, number: u64) -> Option<MessageRow> {

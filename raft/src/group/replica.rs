@@ -237,6 +237,14 @@ impl Replica {
         }
     }
 
+    /// Stops the replica, so that it fetches its lost payloads when it opens again.
+    pub(crate) fn close_for_repair(&self, reason: &str) {
+        let broken = Broken { cause: Cause::Damage, index: None, reason: reason.to_owned() };
+        if self.broken.set(broken).is_ok() {
+            self.note_update();
+        }
+    }
+
     /// Stops the replica after its machine failed, possibly halfway through a change. A queue's
     /// state is dropped, and readers see an empty machine. The catalog's state stays, because an
     /// empty one would deny every queue; its node restarts instead.

@@ -11,9 +11,11 @@ use super::types::TypeConfig;
 use crate::node_liveness::Ballot;
 
 impl Group {
-    /// Starts a vote. `None` if this replica has granted a lease, or leads with one.
+    /// Starts a vote. `None` if this replica has granted a lease, or leads with one. Also if it may
+    /// have lost an entry that the candidate lacks.
     pub(super) fn begin_ballot(&self, request: &VoteRequest<TypeConfig>) -> Option<Ballot> {
         if self.violates_restart_lease(request)
+            || request.last_log_id < self.floor
             || (!request.leadership_transfer && self.leads_with_lease())
         {
             return None;

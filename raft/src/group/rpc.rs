@@ -8,7 +8,7 @@ use futures::FutureExt;
 use openraft::raft::{StreamAppendError, VoteResponse};
 use tonic::Status;
 
-use super::{Group, epoch, wire};
+use super::{Group, describe, epoch, wire};
 use crate::env::BoxFuture;
 use crate::peers::pb::{self, frame::Body};
 use crate::peers::server::ReplicaService;
@@ -39,11 +39,24 @@ impl ReplicaService for Group {
         .boxed()
     }
 
-    fn read_payload(
+    fn give_payloads(
         self: Arc<Self>,
         request: pb::PayloadRequest,
     ) -> BoxFuture<'static, Result<pb::PayloadReply, Status>> {
-        async move { self.serve_payload(request).await }.boxed()
+        async move { self.serve_payloads(request).await }.boxed()
+    }
+
+    fn give_log(
+        self: Arc<Self>,
+        request: pb::LogRequest,
+    ) -> BoxFuture<'static, Result<pb::LogReply, Status>> {
+        async move {
+            let is_staying = !self.wants_to_close.load(Ordering::SeqCst);
+            let is_in_service = is_staying && self.fault().is_none() && self.has_reached_floor();
+            let reply = describe(&self.deps, self.id, request.indexes).await?;
+            Ok(pb::LogReply { is_in_service, ..reply })
+        }
+        .boxed()
     }
 
     fn take_offer(

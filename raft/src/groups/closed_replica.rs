@@ -8,7 +8,7 @@ use tonic::Status;
 
 use super::Groups;
 use crate::env::BoxFuture;
-use crate::group::Group;
+use crate::group::{Group, closed_payloads, describe};
 use crate::peers::pb::{self, frame::Body};
 use crate::peers::server::ReplicaService;
 use crate::planted::{Bug, planted};
@@ -18,6 +18,8 @@ use crate::types::GroupId;
 /// after which pause, the group is looked for.
 const LOOKS_MAX: usize = 20;
 const PAUSE: Duration = Duration::from_millis(10);
+/// After this long, payloads come from the files of a replica that has not opened.
+const WAKE_MAX: Duration = Duration::from_secs(1);
 
 /// A replica that was not open when a message came.
 struct ClosedReplica {
@@ -82,11 +84,36 @@ impl ReplicaService for ClosedReplica {
         .boxed()
     }
 
-    fn read_payload(
+    fn give_payloads(
         self: Arc<Self>,
         request: pb::PayloadRequest,
     ) -> BoxFuture<'static, Result<pb::PayloadReply, Status>> {
-        async move { self.open_for_state().await?.read_payload(request).await }.boxed()
+        async move {
+            // Waking a replica that is being repaired would wait for the peer that asks.
+            let open = tokio::time::timeout(WAKE_MAX, self.open()).await;
+            match open.ok().flatten() {
+                Some(group) => group.give_payloads(request).await,
+                None => closed_payloads(&self.groups.deps, request).await,
+            }
+        }
+        .boxed()
+    }
+
+    fn give_log(
+        self: Arc<Self>,
+        request: pb::LogRequest,
+    ) -> BoxFuture<'static, Result<pb::LogReply, Status>> {
+        async move {
+            let evicted = &self.groups.evicted_logs;
+            let is_evicted = || evicted.file_of(self.id).is_some();
+            let was_evicted = is_evicted();
+            let reply = describe(&self.groups.deps, self.id, request.indexes).await?;
+            if was_evicted || is_evicted() {
+                return Err(Status::unavailable("the replica's log is evicted"));
+            }
+            Ok(reply)
+        }
+        .boxed()
     }
 
     fn take_offer(

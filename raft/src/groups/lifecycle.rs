@@ -4,14 +4,21 @@ use std::collections::BTreeSet;
 use std::io;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
+use std::time::Duration;
 
 use futures::future::BoxFuture;
+use tokio::time::Instant;
 
 use super::{Groups, StartError};
-use crate::group::{Closed, Group, OpenError, Origin, Prelude, open};
+use crate::group::{Closed, Damage, Group, OpenError, Origin, Prelude, open};
 use crate::machine::{MachineKind, Wake};
 use crate::quarantine::{Broken, Cause};
+use crate::store::StoreError;
 use crate::types::{GroupId, NodeId};
+
+/// The pause after a failed repair, as a multiple of its duration, and its limit.
+const DAMAGE_PAUSE_FACTOR: u32 = 4;
+const DAMAGE_PAUSE_MAX: Duration = Duration::from_secs(30);
 
 impl Groups {
     /// Opens this node's replica of a group. `prelude` is asked before each batch that this node
@@ -49,18 +56,18 @@ impl Groups {
         if let Some(group) = self.get(id) {
             return Ok(group);
         }
-        let quarantine = self.quarantined.get(id);
-        let replace = match &quarantine {
-            Some(quarantine) if quarantine.broken.cause != Cause::Files => {
-                return Err(quarantine.clone().into());
-            }
-            quarantine => quarantine.is_some(),
+        let (quarantine, begun) = (self.quarantined.get(id), Instant::now());
+        let closed = match &quarantine {
+            Some(quarantine) => match quarantine.broken.cause {
+                Cause::Files => Closed::Unreadable,
+                Cause::Damage => Closed::Damaged,
+                Cause::Entry | Cause::Level => return Err(quarantine.clone().into()),
+            },
+            None => self.parked.since(id).map_or(Closed::Unknown, Closed::Parked),
         };
-        let closed = match self.parked.since(id) {
-            _ if replace => Closed::Unreadable,
-            Some(since) => Closed::Parked(since),
-            None => Closed::Unknown,
-        };
+        if closed == Closed::Damaged && self.damage.read().get(&id).is_some_and(|it| begun < it.1) {
+            return Err(OpenError::NoState(id));
+        }
         let opened = async {
             self.evicted_logs.take(&self.deps.wal, id).await.map_err(unreadable)?;
             open(&self.deps, id, kind, replicas, prelude, &origin, closed).await
@@ -78,13 +85,35 @@ impl Groups {
         let group = match opened {
             Ok(group) => group,
             Err(OpenError::Broken(broken)) => return Err(self.quarantine(id, broken).into()),
+            Err(OpenError::Damaged(damage)) => return Err(self.note_damage(id, damage, begun)),
+            // Only this attempt has found the damage. The next one repairs it.
+            Err(OpenError::Files(_) | OpenError::Raft(_))
+                if !self.deps.wal.group(id).damaged().is_empty() =>
+            {
+                return Err(OpenError::NoState(id));
+            }
+            Err(OpenError::Store(StoreError::Incomplete(_))) => return Err(OpenError::NoState(id)),
             Err(error) => return Err(error),
         };
-        if replace {
+        self.damage.write().remove(&id);
+        if quarantine.is_some() {
             self.quarantined.remove(id);
             tracing::info!(group = %id, "replaced the unreadable files and reopened the replica");
         }
         Ok(group)
+    }
+
+    /// Quarantines a replica that lacks something, after an attempt that began at `begun`.
+    fn note_damage(&self, id: GroupId, damage: Damage, begun: Instant) -> OpenError {
+        let broken = Broken { cause: Cause::Damage, index: None, reason: damage.reason(id) };
+        // If all others have answered, another attempt soon would only repeat the work.
+        let factor = if damage.silent.is_empty() { DAMAGE_PAUSE_FACTOR } else { 0 };
+        let pause = DAMAGE_PAUSE_MAX.min(begun.elapsed() * factor);
+        self.damage.write().insert(id, (damage, Instant::now() + pause));
+        if self.quarantine_of(id).is_none_or(|known| known.broken != broken) {
+            self.quarantine(id, broken);
+        }
+        OpenError::NoState(id)
     }
 
     /// Closes a group that was deleted and forgets it.
@@ -135,6 +164,7 @@ impl Groups {
         self.deps.checkpointer.forget(id).await?;
         self.deps.wal.forget(id).await?;
         self.evicted_logs.remove(id).map_err(StartError::Quarantine)?;
+        self.damage.write().remove(&id);
         self.quarantined.remove(id);
         Ok(())
     }

@@ -47,7 +47,7 @@ impl Groups {
         let mut updates = self.updates();
         while stop.run_until_cancelled(interval.tick()).await.is_some() {
             let pressed = self.pressed_groups();
-            pressed.iter().for_each(|id| updates.include(*id));
+            pressed.iter().chain(&self.deps.wal.on_damage()).for_each(|id| updates.include(*id));
             if self.pressed.load(Ordering::Relaxed) {
                 updates.include_all();
             }
@@ -109,11 +109,15 @@ impl Groups {
             false => Pressure::Some,
         };
         self.evict_quarantined_logs(pressed).await;
+        let on_damage = BTreeSet::from_iter(wal.on_damage());
         for some in groups.chunks(GROUPS_AT_ONCE) {
             // One may have been closed since it was listed.
             for group in some.iter().filter(|group| self.is_open(group)) {
-                let is_pressed = pressed.contains(&group.id());
-                let pressure = if is_pressed { pressure } else { of_others };
+                let pressure = match group.id() {
+                    id if pressed.contains(&id) => pressure,
+                    id if on_damage.contains(&id) => Pressure::Some,
+                    _ => of_others,
+                };
                 // The next fault check finds a stopped replica.
                 let _ = group.limit_log(self.checkpoint_bytes, pressure).await;
             }

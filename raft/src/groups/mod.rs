@@ -14,8 +14,8 @@ use crate::cadence::Cadence;
 use crate::env::Env;
 use crate::group::epoch::{self, OnDisk};
 use crate::group::{
-    DirtyGroups, Fetches, Group, GroupDeps, IdempotencyBudget, InFlight, Proposals, Reversions,
-    Shortages, Timing, Updated, Wakes,
+    Damage, DirtyGroups, Doubts, Fetches, Group, GroupDeps, IdempotencyBudget, InFlight, Loss,
+    Proposals, Reversions, Shortages, Timing, Updated, Wakes,
 };
 use crate::machine::{MachineKind, WindowStats};
 use crate::node_liveness::NodeLiveness;
@@ -32,6 +32,7 @@ pub use crate::group::{InitialMembers, Origin};
 
 mod closed_replica;
 mod discard_log;
+mod doubt;
 mod elections;
 mod evicted_log;
 mod heartbeats;
@@ -62,6 +63,12 @@ pub enum StartError {
     /// The log.
     #[error(transparent)]
     Wal(#[from] WalError),
+    /// The log has lost both copies of what it said.
+    #[error(
+        "{0}. Put the log's files back if you have them. Otherwise start this node once with \
+         --discard-damaged-log: it keeps its checkpoints, and gets the rest from the other nodes"
+    )]
+    DamagedLog(WalError),
     /// The checkpoints.
     #[error(transparent)]
     Store(#[from] StoreError),
@@ -106,6 +113,8 @@ pub struct Groups {
     open: RwLock<BTreeMap<GroupId, Arc<Group>>>,
     parked: Parked,
     quarantined: Quarantined,
+    /// What the replicas lack that are quarantined for damage, and when each is tried again.
+    damage: RwLock<BTreeMap<GroupId, (Damage, tokio::time::Instant)>>,
     repairs: RepairCounters,
     /// Logs of quarantined replicas that are in files.
     evicted_logs: EvictedLogs,
@@ -131,17 +140,31 @@ impl Groups {
         options: GroupsOptions,
     ) -> Result<Arc<Groups>, StartError> {
         let GroupsOptions { timing, checkpoint_bytes, wal, blobs, snapshots } = options;
-        let wal = Wal::open(&env, &data_dir.join("wal"), wal)?;
+        let wal = Wal::open(&env, &data_dir.join("wal"), wal).map_err(|error| {
+            if error.is_damage() { StartError::DamagedLog(error) } else { error.into() }
+        })?;
         let quarantine = data_dir.join("quarantine");
         let (ledger, known) = Ledger::open(&env, &quarantine)?;
         let evicted_logs = EvictedLogs::open(&env, &quarantine).map_err(StartError::Quarantine)?;
         let (disk, directory) = (env.disk.clone(), data_dir.join("letters"));
         let store = BlobStore::open(open_store()?, disk, &directory, blobs)?;
         let store = store.with_log(wal.clone(), &data_dir.join("segments"))?;
+        let evicted = evicted_logs.groups();
+        // A log is purged only behind a checkpoint.
+        store.remove_leftovers(|id| {
+            let is_purged = wal.find(id).is_some_and(|log| log.purged().is_some());
+            is_purged || wal.is_in_doubt() || evicted.contains(&id)
+        })?;
+        if let Some(probe) = &env.probe
+            && (wal.is_in_doubt() || wal.stats().damaged_segments > 0)
+        {
+            probe.log_damaged();
+        }
         let checkpointer = Checkpointer::start(&env, store.with_cipher(env.cipher.clone()));
         let liveness = NodeLiveness::new(&env, Duration::from_millis(timing.election_max_ms));
         let deps = GroupDeps {
             env,
+            doubts: Doubts::new(wal.clone()),
             wal,
             checkpointer,
             peers,
@@ -167,6 +190,7 @@ impl Groups {
             open: RwLock::default(),
             parked: Parked::default(),
             quarantined: Quarantined::new(ledger, known),
+            damage: RwLock::default(),
             repairs: RepairCounters::default(),
             evicted_logs,
             pressed: AtomicBool::new(false),
@@ -304,6 +328,20 @@ impl Groups {
         epoch: u64,
         founders: &BTreeSet<NodeId>,
     ) -> io::Result<()> {
+        self.damage.write().remove(&id);
         epoch::begin(&self.deps, id, kind, epoch, founders).await
+    }
+
+    /// What a replica lacks, if it is quarantined for damage and has asked the others.
+    pub fn damage_of(&self, id: GroupId) -> Option<Damage> {
+        self.damage.read().get(&id).map(|(damage, _)| damage.clone())
+    }
+
+    /// What a closed replica has lost. It asks no other replica.
+    ///
+    /// # Errors
+    /// If the store fails.
+    pub async fn assess(&self, id: GroupId, kind: MachineKind) -> io::Result<Vec<Loss>> {
+        crate::group::assess(&self.deps, id, kind).await.map_err(io::Error::other)
     }
 }

@@ -152,7 +152,7 @@ impl Groups {
             if id == GroupId::CATALOG {
                 return Err(GroupFault { group: id, reason, is_quarantined: true });
             }
-            if cause == Cause::Files {
+            if cause.ends_by_itself() {
                 self.quarantined.retries.send_modify(|count| *count += 1);
             }
         }

@@ -10,18 +10,19 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures::StreamExt;
+use tokio::sync::Notify;
 use tokio::time::Instant;
-use tonic::{Code, Status};
 
 use super::Groups;
-use crate::group::Group;
+use crate::group::{Group, GroupDeps, Others, Replica};
 use crate::machine::Stored;
 use crate::planted::{Bug, planted};
 use crate::store::{Diagnosis, Location, RepairState};
-use crate::types::NodeId;
 
 /// The pause before failed repairs are retried.
 const RETRY_PAUSE: Duration = Duration::from_secs(5);
+/// The time between the turns of replicas that want to close.
+const TURN_PAUSE: Duration = Duration::from_millis(200);
 const NOT_OPEN: &str = "the replica cannot be opened";
 
 type Attempt<T> = Result<T, Box<dyn Error + Send + Sync>>;
@@ -29,7 +30,8 @@ type Attempt<T> = Result<T, Box<dyn Error + Send + Sync>>;
 /// Metrics of repairs and of the scrubber.
 #[derive(Clone, Copy, Debug)]
 pub struct RepairStats {
-    /// Payloads, lists and file headers that were written again.
+    /// Payloads, lists and file headers that were written again, and log segments that were
+    /// retired.
     pub repaired: u64,
     /// Those whose repair has failed so far.
     pub unrepaired: usize,
@@ -44,13 +46,16 @@ pub(super) struct RepairCounters {
     repaired: AtomicU64,
     pub(super) scrubbed_bytes: AtomicU64,
     pub(super) scrub_passes: AtomicU64,
+    /// Has the scrubber read the log now.
+    pub(super) log_suspect: Notify,
 }
 
 impl Groups {
     /// Metrics of repairs and of the scrubber.
     pub fn repair_stats(&self) -> RepairStats {
         RepairStats {
-            repaired: self.repairs.repaired.load(Ordering::Relaxed),
+            repaired: self.repairs.repaired.load(Ordering::Relaxed)
+                + self.wal().stats().damaged_segments,
             unrepaired: self.deps.checkpointer.damage().list(RepairState::Failed).len(),
             scrubbed_bytes: self.repairs.scrubbed_bytes.load(Ordering::Relaxed),
             scrub_passes: self.repairs.scrub_passes.load(Ordering::Relaxed),
@@ -88,11 +93,7 @@ impl Groups {
     async fn repair(&self, location: Location) -> Attempt<RepairState> {
         let (id, file, at) = (location.group, location.file, location.at);
         let (store, open) = (&self.deps.checkpointer, self.get(id));
-        let contents = store.run(id, move |store| store.contents_to_repair(location)).await?;
-        let Some(contents) = contents.filter(|_| self.quarantine_of(id).is_none()) else {
-            return Ok(RepairState::Obsolete);
-        };
-        let (bytes, number) = match self.deps.env.io.run(move || contents.diagnose(at)).await? {
+        let (bytes, number) = match self.diagnose(location).await? {
             Diagnosis::Readable => return Ok(RepairState::Readable),
             Diagnosis::Obsolete => return Ok(RepairState::Obsolete),
             Diagnosis::Metadata(bytes) => (bytes.into(), None),
@@ -111,17 +112,43 @@ impl Groups {
                     self.wake(id).await.ok_or(NOT_OPEN)?.note_use();
                     return Box::pin(self.repair(location)).await;
                 };
-                return replace(&group, &numbers, "all copies of a list are damaged").await;
+                let reason = "a payload file or both copies of a list are lost";
+                return replace(&self.deps, &group, &numbers, reason, Replica::close_for_repair)
+                    .await;
             }
         };
         if !store.run(id, move |store| store.patch(location, &bytes)).await? {
             let group = self.wake(id).await.ok_or(NOT_OPEN)?;
             let reason = "the replica has too many patches";
-            return replace(&group, &[number.ok_or(reason)?], reason).await;
+            let close = |replica: &Replica, reason: &str| replica.fail(&io::Error::other(reason));
+            return replace(&self.deps, &group, &[number.ok_or(reason)?], reason, close).await;
         }
         tracing::warn!(group = %id, file, at, number, "repaired a damaged payload file");
         self.repairs.repaired.fetch_add(1, Ordering::Relaxed);
+        if at >= Stored::RECIPE.into() {
+            // Its segment may still be in the log.
+            self.repairs.log_suspect.notify_one();
+        }
         Ok(RepairState::Readable)
+    }
+
+    async fn diagnose(&self, location: Location) -> Attempt<Diagnosis> {
+        let (id, store) = (location.group, &self.deps.checkpointer);
+        // Such a replica is repaired when it opens.
+        if self.quarantine_of(id).is_some() {
+            return Ok(Diagnosis::Obsolete);
+        }
+        if let Some(numbers) = store.run(id, move |it| Ok(it.lost_with_file(location))).await? {
+            return Ok(if numbers.is_empty() {
+                Diagnosis::Obsolete
+            } else {
+                Diagnosis::ListLost(numbers)
+            });
+        }
+        Ok(match store.run(id, move |store| store.contents_to_repair(location)).await? {
+            Some(contents) => self.deps.env.io.run(move || contents.diagnose(location.at)).await?,
+            None => Diagnosis::Obsolete,
+        })
     }
 }
 
@@ -139,27 +166,36 @@ async fn good_copy(group: &Group, number: u64, damaged: &Stored) -> Attempt<Byte
     Err(format!("no good copy of payload {number} ({})", reasons.join("; ")).into())
 }
 
-/// Has a snapshot replace a replica that patches cannot repair. That takes it out of service, so
-/// all other voters must answer, and one must have the last of the affected payloads. Replicas
-/// with the same damage take turns, the lowest node id first.
-pub(super) async fn replace(group: &Group, numbers: &[u64], reason: &str) -> Attempt<RepairState> {
+/// Finds out whether a replica that patches cannot repair may close, and then calls `close`. All
+/// other voters must be in service, and one must have the last of the affected payloads.
+///
+/// A replica is out of service for the others while it asks. So of two that ask at the same time,
+/// at most one closes. They ask at different times.
+async fn replace(
+    deps: &GroupDeps,
+    group: &Group,
+    numbers: &[u64],
+    reason: &str,
+    close: fn(&Replica, &str),
+) -> Attempt<RepairState> {
     let is_needed = |number: &&u64| !matches!(group.payload(**number), Ok(None));
     let Some(&number) = numbers.iter().rfind(is_needed) else {
         return Ok(RepairState::Obsolete);
     };
-    let mut copies: Vec<_> = group.copies(number).collect().await;
-    // A learner may be waiting for a snapshot from this replica.
-    let (voters, _) = group.members();
-    copies.retain(|(node, _)| *node != group.me() && voters.contains(node));
-    let stays = |(node, copy): &(NodeId, Result<Bytes, Status>)| match copy {
-        Ok(_) => true,
-        // It lags, perhaps for want of a snapshot from this replica. It can elect another leader.
-        Err(status) if status.code() == Code::OutOfRange => true,
-        Err(status) => status.code() == Code::DataLoss && *node > group.me(),
-    };
-    if !copies.iter().all(stays) || copies.iter().all(|(_, copy)| copy.is_err()) {
+    let mut voters = group.members().0;
+    tokio::time::sleep(TURN_PAUSE * voters.range(..group.me()).count() as u32).await;
+    voters.remove(&group.me());
+    let copies: Vec<_> = group.copies(number).collect().await;
+    let mut may_close = copies.iter().any(|(node, copy)| voters.contains(node) && copy.is_ok());
+    group.wants_to_close.store(may_close, Ordering::SeqCst);
+    let mut others = Others::new(deps, group.id());
+    for node in voters {
+        may_close = may_close && others.log(node, &[]).await.is_some_and(|it| it.is_in_service);
+    }
+    if !may_close {
+        group.wants_to_close.store(false, Ordering::SeqCst);
         return Err(format!("{reason}, and the group cannot spare this replica").into());
     }
-    group.replica().fail(&io::Error::other(reason));
+    close(group.replica(), reason);
     Ok(RepairState::Obsolete)
 }

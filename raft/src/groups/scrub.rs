@@ -1,6 +1,7 @@
-//! The scrubber reads all live payloads, so that damage is repaired while good copies remain.
+//! The scrubber reads the log, the checkpoints and all live payloads, so that damage is repaired
+//! while good copies remain.
 //!
-//! It reads by checkpoints, not by machines, so parked groups stay closed. It repairs nothing
+//! It reads by checkpoints, not by machines, so parked groups stay closed. It repairs no payload
 //! itself: its failed reads report damage as all reads do (`repair.rs`).
 
 use std::collections::BTreeSet;
@@ -13,12 +14,12 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use super::Groups;
-use super::repair::replace;
 use crate::env::Disk;
 use crate::machine::Stored;
 use crate::peers::Throttle;
-use crate::store::{FileContents, StoreError, read_repaired};
+use crate::store::{FileContents, Location, StoreError, read_repaired};
 use crate::types::GroupId;
+use crate::wal::ScrubPosition;
 
 /// The approximate size of one read.
 const READ_BYTES: u64 = 1 << 20;
@@ -58,7 +59,7 @@ struct Position {
 }
 
 impl Groups {
-    /// Scrubs the node's payload files until it is cancelled. Returns at once if it is turned off.
+    /// Scrubs the node's files until it is cancelled. Returns at once if it is turned off.
     pub async fn scrub(&self, data_dir: &Path, options: ScrubOptions) {
         if options.bytes_per_second == 0 {
             return;
@@ -72,16 +73,64 @@ impl Groups {
             tokio::time::sleep(CLOCK_PAUSE).await;
         }
         let paused = Duration::from_millis(env.clock.now().0.saturating_sub(position.ended_ms));
-        tokio::time::sleep(options.pause.saturating_sub(paused)).await;
+        self.pause_scrubber(options.pause.saturating_sub(paused), &throttle).await;
         loop {
+            self.scrub_log(&throttle).await;
             match self.scrub_from(position, &path, &throttle).await {
                 Ok(()) => drop(self.repairs.scrub_passes.fetch_add(1, Ordering::Relaxed)),
                 Err(error) => tracing::warn!(%error, "the scrubber cannot list the payload files"),
             }
             position = Position { ended_ms: env.clock.now().0, ..Position::default() };
             self.save(position, &path).await;
-            tokio::time::sleep(options.pause).await;
+            self.pause_scrubber(options.pause, &throttle).await;
         }
+    }
+
+    /// Waits, and reads the log whenever a repair suspects it.
+    async fn pause_scrubber(&self, pause: Duration, throttle: &Throttle) {
+        let mut over = std::pin::pin!(tokio::time::sleep(pause));
+        loop {
+            tokio::select! {
+                // The next pass reads the log anyway.
+                biased;
+                () = &mut over => return,
+                () = self.repairs.log_suspect.notified() => self.scrub_log(throttle).await,
+            }
+        }
+    }
+
+    /// The log retires the segments in which this finds damage.
+    async fn scrub_log(&self, throttle: &Throttle) {
+        let mut position = ScrubPosition::default();
+        loop {
+            let wal = self.deps.wal.clone();
+            let Ok(Some((bytes, next))) = self.deps.env.io.run(move || wal.scrub(position)).await
+            else {
+                return;
+            };
+            throttle.pass(bytes as usize).await;
+            position = next;
+        }
+    }
+
+    /// An open replica replaces a damaged checkpoint from its memory, and a parked one when it
+    /// opens.
+    async fn scrub_checkpoint(&self, id: GroupId, throttle: &Throttle) -> Result<(), StoreError> {
+        let store = &self.deps.checkpointer;
+        let reason = match store.run(id, move |store| Ok(store.verify(id))).await? {
+            Ok(bytes) => {
+                throttle.pass(LOOKUP_BYTES.max(bytes as usize)).await;
+                return Ok(());
+            }
+            Err(reason) => reason,
+        };
+        if let Some(group) = self.get(id) {
+            store.put_aside(id, reason).await?;
+            group.rewrite_checkpoint().await;
+        } else {
+            self.open_soon(id);
+        }
+        Ok(())
     }
 
     async fn scrub_from(
@@ -94,7 +143,7 @@ impl Groups {
         let mut groups = store.groups().await?;
         groups.retain(|id| id.0 >= from.group);
         for id in groups {
-            throttle.pass(LOOKUP_BYTES).await;
+            self.scrub_checkpoint(id, throttle).await?;
             // Later files wait for the next pass: a group may grow faster than it is scrubbed.
             let mut files = self.list_files(id).await?;
             files.retain(|file| (id.0, *file) >= (from.group, from.file));
@@ -113,20 +162,14 @@ impl Groups {
         Ok(())
     }
 
-    /// The numbers of a group's payload files. A replica that lacks one is replaced.
+    /// The numbers of a group's payload files. Missing ones are reported as damage.
     async fn list_files(&self, id: GroupId) -> Result<BTreeSet<u64>, StoreError> {
-        let (store, open) = (&self.deps.checkpointer, self.get(id));
+        let store = &self.deps.checkpointer;
         let list = store.run(id, move |store| store.list_files(id)).await?;
-        if !list.lost.is_empty() {
-            let reason = "a payload file is missing";
-            tracing::warn!(group = %id, "{reason}");
-            if let Some(group) = open {
-                if let Err(error) = replace(&group, &list.lost, reason).await {
-                    tracing::error!(group = %id, %error, "cannot repair a replica");
-                }
-            } else {
-                self.open_soon(id);
-            }
+        for file in list.lost {
+            tracing::warn!(group = %id, file, "a payload file is missing");
+            let location = Location { group: id, file, at: 0 };
+            store.damage().report(location, io::ErrorKind::NotFound.into());
         }
         Ok(list.present)
     }

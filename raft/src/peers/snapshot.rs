@@ -67,17 +67,21 @@ impl Connection {
         &mut self,
         request: pb::SnapshotRequest,
     ) -> Result<pb::SnapshotChunk, Status> {
-        let answer = tokio::time::timeout(ANSWER_MAX, self.0.read_snapshot(request)).await;
-        let answer = answer.map_err(|_| Status::deadline_exceeded("the node does not answer"))?;
-        answer.map(tonic::Response::into_inner)
+        in_time(self.0.read_snapshot(request)).await
     }
 
-    /// Requests one payload, without a timeout.
-    pub(crate) async fn read_payload(
+    pub(crate) async fn read_payloads(
         &mut self,
         request: pb::PayloadRequest,
     ) -> Result<pb::PayloadReply, Status> {
-        self.0.read_payload(request).await.map(tonic::Response::into_inner)
+        in_time(self.0.read_payloads(request)).await
+    }
+
+    pub(crate) async fn read_log(
+        &mut self,
+        request: pb::LogRequest,
+    ) -> Result<pb::LogReply, Status> {
+        in_time(self.0.read_log(request)).await
     }
 
     /// Offers a snapshot, without a timeout.
@@ -91,4 +95,12 @@ impl Connection {
         let answer = self.0.offer_snapshot(offer).await;
         answer.map(tonic::Response::into_inner)
     }
+}
+
+async fn in_time<T>(
+    call: impl Future<Output = Result<tonic::Response<T>, Status>>,
+) -> Result<T, Status> {
+    let answer = tokio::time::timeout(ANSWER_MAX, call).await;
+    let answer = answer.map_err(|_| Status::deadline_exceeded("the node does not answer"))?;
+    answer.map(tonic::Response::into_inner)
 }

@@ -29,7 +29,7 @@ pub(crate) struct Ledger {
 /// The body of a file. Tags are permanent.
 #[derive(Clone, PartialEq, Message)]
 struct Record {
-    /// 1 = entry, 2 = files, 3 = level.
+    /// 1 = entry, 2 = files, 3 = level, 4 = damage.
     #[prost(uint32, tag = "1")]
     cause: u32,
     #[prost(uint64, optional, tag = "2")]
@@ -131,6 +131,7 @@ fn encode(cipher: &Cipher, quarantine: &Quarantine) -> Vec<u8> {
             Cause::Entry => 1,
             Cause::Files => 2,
             Cause::Level => 3,
+            Cause::Damage => 4,
         },
         index: broken.index,
         reason: broken.reason.clone(),
@@ -167,6 +168,7 @@ fn decode(cipher: &Cipher, group: GroupId, bytes: &mut [u8]) -> io::Result<Quara
             cause: match record.cause {
                 2 => Cause::Files,
                 3 => Cause::Level,
+                4 => Cause::Damage,
                 _ => Cause::Entry,
             },
             index: record.index,

@@ -11,6 +11,7 @@
 //! The [`Cause`] decides how it ends:
 //! - [`Cause::Entry`]: an operator retries, for example after an upgrade.
 //! - [`Cause::Files`]: the node fetches a snapshot from another replica by itself.
+//! - [`Cause::Damage`]: the node fetches what the replica lacks by itself, and keeps the rest.
 //! - [`Cause::Level`]: the next start retries, because it may run a newer version.
 
 use std::any::Any;
@@ -34,11 +35,18 @@ pub enum Cause {
     Files,
     /// A log entry, or a state, of a level that this version does not know. Nothing was changed.
     Level,
+    /// It lacks log entries, payloads or its checkpoint: see [`crate::group::Damage`].
+    Damage,
 }
 
 impl Cause {
     /// All causes.
-    pub const ALL: [Cause; 3] = [Cause::Entry, Cause::Files, Cause::Level];
+    pub const ALL: [Cause; 4] = [Cause::Entry, Cause::Files, Cause::Level, Cause::Damage];
+
+    /// Whether the node tries to reopen the replica without an operator.
+    pub fn ends_by_itself(self) -> bool {
+        matches!(self, Cause::Files | Cause::Damage)
+    }
 
     /// Its name in metrics and in the status.
     pub fn name(self) -> &'static str {
@@ -46,6 +54,7 @@ impl Cause {
             Cause::Entry => "entry",
             Cause::Files => "files",
             Cause::Level => "level",
+            Cause::Damage => "damage",
         }
     }
 }

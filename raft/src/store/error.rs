@@ -46,6 +46,9 @@ pub enum StoreError {
     /// A row, payload or chunk list is corrupt. The checkpoint should be set aside.
     #[error("a checkpoint is damaged: {0}")]
     Unreadable(String),
+    /// The rows are intact, but payload files or their lists are lost. Nothing was changed.
+    #[error("a checkpoint has lost payloads: {0}")]
+    Incomplete(String),
     /// A payload is damaged, and waits for its repair. Retry later, as after [`StoreError::Full`].
     #[error("a damaged payload is not repaired yet: {0}")]
     Unrepaired(String),
@@ -77,7 +80,10 @@ impl StoreError {
     pub(crate) fn is_of_one_group(&self) -> bool {
         matches!(
             self,
-            StoreError::Unreadable(_) | StoreError::Unrepaired(_) | StoreError::Panicked(_)
+            StoreError::Unreadable(_)
+                | StoreError::Incomplete(_)
+                | StoreError::Unrepaired(_)
+                | StoreError::Panicked(_)
         )
     }
 }

@@ -29,6 +29,8 @@ mod memory;
 pub(crate) use blobs::Budget;
 pub(crate) use blobs::damage::{DamageReports, Location, RepairState, read_repaired};
 pub(crate) use blobs::inspect::{Diagnosis, FileContents};
+pub(crate) use blobs::remains::ANSWER_BYTES;
+pub(crate) use blobs::restore::Restoring;
 pub use blobs::{BlobOptions, BlobStore, Loaded, Numbers};
 pub use checkpointer::{CheckpointStats, Checkpointer};
 pub use error::StoreError;
@@ -57,6 +59,11 @@ pub trait Store: Send + Sync {
     /// Like [`Store::load`], but it changes nothing: a damaged checkpoint is only not returned.
     fn peek(&self, group: GroupId) -> Option<Checkpoint> {
         self.load(group).ok()?
+    }
+
+    /// Reads a group's checkpoint from the disk. Returns its size, or what is wrong with it.
+    fn verify(&self, _group: GroupId) -> Result<u64, String> {
+        Ok(0)
     }
 
     /// Applies a delta (first `clear`, then `deletes`, then `puts`) and replaces the header, in one

@@ -139,6 +139,10 @@ pub enum Bug {
     TieredUnwritten,
     /// An object is deleted as an orphan although a group refers to it.
     LiveObjectDeleted,
+    /// A replica truncates its log before a damaged entry, and takes part.
+    LostEntryDropped,
+    /// A start deletes the payload files and claims of a group whose other files are absent.
+    AbsenceAsDeletion,
 }
 
 /// See [`Bug::PoisonPanics`].
@@ -212,6 +216,8 @@ pub const BUGS: &[Bug] = &[
     Bug::RepairMisplaced,
     Bug::TieredUnwritten,
     Bug::LiveObjectDeleted,
+    Bug::LostEntryDropped,
+    Bug::AbsenceAsDeletion,
 ];
 
 impl std::str::FromStr for Bug {

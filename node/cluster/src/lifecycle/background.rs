@@ -81,7 +81,7 @@ impl Core {
         admin
     }
 
-    /// Starts finding and repairing damage in payload files.
+    /// Starts finding and repairing damage in the node's files.
     fn repair(&self, tasks: &mut Tasks) {
         let (groups, end) = (self.groups.clone(), tasks.end.clone());
         let (data_dir, scrub) = (self.config.data_dir.clone(), self.config.scrub);
@@ -135,6 +135,15 @@ impl Member {
             self.internal.clone(),
             end.clone(),
         ));
+        if core.groups.wal().is_in_doubt() {
+            let (catalog, groups, end) = (self.catalog.clone(), core.groups.clone(), end.clone());
+            tasks.spawn(async move {
+                let ended = end.run_until_cancelled(placement::end_doubt(&catalog, &groups));
+                ended.await.transpose()?;
+                end.cancelled().await;
+                Ok(())
+            });
+        }
         let moves = Moves {
             journal: core.live.journal.clone(),
             catalog: self.catalog.clone(),

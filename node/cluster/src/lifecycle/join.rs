@@ -102,7 +102,9 @@ impl Core {
                 Ok(group) => return Ok(CatalogView::new(group, peers.clone())),
                 Err(error @ OpenError::NoState(_)) => {
                     let waits = self.readiness.waits();
-                    waits.wait(format!("waiting for a snapshot of the catalog: {error}"));
+                    let damage = groups.quarantine_of(GroupId::CATALOG);
+                    let why = damage.map_or_else(|| error.to_string(), |it| it.broken.reason);
+                    waits.wait(format!("waiting for a snapshot of the catalog: {why}"));
                     let seeds = &self.config.seeds;
                     readiness::find_members(&self.env, seeds, &self.me, peers, None).await?;
                     tokio::time::sleep(STATE_PAUSE).await;

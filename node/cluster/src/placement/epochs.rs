@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use std::io;
 
 use raft::command::catalog::GroupRecord;
+use raft::env::is_no_space;
 use raft::group::OpenError;
 use raft::groups::Groups;
 use raft::machine::MachineKind;
@@ -57,7 +58,11 @@ pub(super) async fn enter(groups: &Groups, record: &GroupRecord) -> Result<(), O
         let founders = record.founders.iter().filter(|_| is_founder);
         let founders = founders.copied().map(NodeId).collect();
         let kind = MachineKind::of_group(record);
-        groups.begin_epoch(id, kind, record.epoch, &founders).await?;
+        match groups.begin_epoch(id, kind, record.epoch, &founders).await {
+            // A damaged replica writes a checkpoint first.
+            Err(error) if is_no_space(&error) => return Err(OpenError::NoState(id)),
+            begun => begun?,
+        }
     } else if had.is_some_and(|had| had.epoch() < record.epoch) {
         tracing::warn!(group = %id, epoch = record.epoch, "removing this node's replica of a group's earlier epoch");
         groups.leave(id).await.map_err(io::Error::other)?;

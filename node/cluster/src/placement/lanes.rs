@@ -11,7 +11,6 @@ use raft::group::{OpenError, Prelude};
 use raft::groups::{Groups, InitialMembers, Origin};
 use raft::machine::catalog::Catalog;
 use raft::machine::{Machine, MachineKind};
-use raft::quarantine::Cause;
 use raft::types::{GroupId, NodeId};
 
 use super::parked::has_client_work;
@@ -115,7 +114,7 @@ impl Placement {
         let is_known = self.is_current || self.left.contains(&id);
         let is_broken = || {
             let quarantine = self.groups.quarantine_of(id);
-            quarantine.is_some_and(|quarantine| quarantine.broken.cause != Cause::Files)
+            quarantine.is_some_and(|quarantine| !quarantine.broken.cause.ends_by_itself())
         };
         is_known && !self.waiting.contains(&id) && !self.is_under_way(id) && !is_broken()
     }
@@ -185,7 +184,7 @@ impl Placement {
             }
             Err(OpenError::Quarantined(quarantine)) => {
                 tracing::debug!(%quarantine, "a replica stays closed");
-                if quarantine.broken.cause == Cause::Files {
+                if quarantine.broken.cause.ends_by_itself() {
                     // The next attempt asks the other replicas for their state.
                     self.waiting.insert(id);
                 }

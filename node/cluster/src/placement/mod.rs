@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 use node_core::admission::Accounts;
-use node_core::routing::catalog::CatalogView;
+use node_core::routing::catalog::{CatalogView, replicas};
 use node_core::routing::internal_client::InternalClient;
 use node_core::routing::long_polls::Polls;
 use raft::group::OpenError;
@@ -150,6 +150,22 @@ pub(crate) async fn follow(
         }
         placement.sweep_page().await;
     }
+}
+
+/// Has each replica that is placed here check what it may have lost with the end of the log.
+///
+/// # Errors
+/// If the log of this node fails.
+pub(crate) async fn end_doubt(catalog: &CatalogView, groups: &Groups) -> anyhow::Result<()> {
+    if catalog.catch_up(Duration::MAX).await.is_err() {
+        return Ok(());
+    }
+    let nodes = |id| match id {
+        GroupId::CATALOG => Some(Vec::new()),
+        id => catalog.read(|c| c.group(id).map(replicas)).filter(|it| it.contains(&groups.me())),
+    };
+    let all = catalog.read(|c| c.groups().map(|record| GroupId(record.group_id)).collect());
+    Ok(groups.end_doubt([vec![GroupId::CATALOG], all].concat(), nodes).await?)
 }
 
 /// Updates the peers' addresses from the catalog.

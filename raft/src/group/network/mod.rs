@@ -58,6 +58,7 @@ const BACKOFF: [Duration; 4] = [
 type RpcError = RPCError<TypeConfig>;
 
 /// Makes connections for one group.
+#[derive(Clone)]
 pub(super) struct Network {
     pub(super) group: GroupId,
     pub(super) peers: Arc<Peers>,

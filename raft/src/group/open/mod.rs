@@ -1,10 +1,11 @@
-//! Opens a replica from its checkpoint and log, or from a peer's snapshot if the checkpoint is
-//! lost.
+//! Opens a replica from its checkpoint and log. One that joins first fetches a snapshot, and a
+//! damaged one what it lacks.
 
 use std::io;
 use std::sync::Arc;
 use std::time::Duration;
 
+use bytes::Bytes;
 use openraft::RaftLogReader;
 use openraft::storage::RaftLogStorage;
 
@@ -19,7 +20,7 @@ use super::snapshot::Fetches;
 use super::types::LogId;
 use super::updated::Updated;
 use super::wakes::Wakes;
-use super::{DirtyGroups, Group, Prelude, epoch};
+use super::{Damage, DirtyGroups, Doubts, Group, Prelude, epoch};
 use crate::cadence::Cadence;
 use crate::env::Env;
 use crate::group::snapshot::{Download, Wanted};
@@ -31,10 +32,17 @@ use crate::peers::{Peers, Throttle};
 use crate::probe::RecoveredState;
 use crate::quarantine::{Broken, Cause, Quarantine};
 use crate::store::{Checkpointer, StoreError};
-use crate::types::{GroupId, LogIndex, NodeId};
+use crate::types::{GroupId, NodeId};
 use crate::wal::Wal;
 
+mod accept;
+mod payloads;
+mod repair;
 mod start;
+
+pub(super) use accept::accept_losses;
+pub(crate) use accept::assess;
+use repair::Whole;
 
 /// Raft's timeouts, in milliseconds. A lost leader is replaced after `election_max`, plus a random
 /// time between `election_min` and `election_max`.
@@ -67,6 +75,10 @@ pub enum OpenError {
     /// serve nor vote, so it stays closed. Retry later.
     #[error("the state of {0} is lost on this node, and no other replica has provided it yet")]
     NoState(GroupId),
+    /// It has lost something that no peer has provided yet. [`crate::groups::Groups::open`]
+    /// quarantines it, and returns [`OpenError::NoState`].
+    #[error("the replica is damaged")]
+    Damaged(Damage),
     /// Its state machine or its files failed while it opened.
     #[error("{}", .0.reason)]
     Broken(Broken),
@@ -83,6 +95,7 @@ pub enum OpenError {
 pub(crate) struct GroupDeps {
     pub(crate) env: Env,
     pub(crate) wal: Wal,
+    pub(crate) doubts: Doubts,
     pub(crate) checkpointer: Checkpointer,
     pub(crate) peers: Arc<Peers>,
     pub(crate) timing: Timing,
@@ -125,6 +138,8 @@ pub(crate) enum Closed {
     Parked(Duration),
     /// Its checkpoint is unreadable. It is ignored, and kept until a snapshot replaces it.
     Unreadable,
+    /// It has lost something, and keeps the rest.
+    Damaged,
 }
 
 /// A replica that is being opened.
@@ -150,6 +165,8 @@ pub(crate) async fn open(
 ) -> Result<Group, OpenError> {
     let mut log =
         LogStore::new(deps.wal.group(id), deps.env.io.clone()).watched(deps.env.probe.clone());
+    let opening = Opening { deps, id, kind, replicas, closed };
+    let Whole { mut replica, floor } = opening.make_whole(&mut log).await?;
     let last = log.get_log_state().await?.last_log_id;
     let mut vote = log.read_vote().await?;
     if epoch::finish(&mut log, last.as_ref(), vote.as_ref(), deps.peers.me()).await? {
@@ -157,9 +174,10 @@ pub(crate) async fn open(
     }
     let term = vote.map_or(0, |vote| vote.leader_id.term);
     let own = epoch::of_term(last.as_ref().map_or(term, |last| term.max(*last.leader_id)));
-    let opening = Opening { deps, id, kind, replicas, closed };
-    let replica = opening.state(&log, last.as_ref(), own, origin).await?;
-    // A joining replica has a state by now.
+    if last.is_none() && replica.is_none() && matches!(origin, Origin::Joins) {
+        let fetched = opening.fetch_from_any(Wanted::Latest, own).await?;
+        replica = Some(fetched.ok_or(OpenError::NoState(id))?);
+    }
     let is_new = last.is_none() && replica.is_none();
     if let Some(applied) = replica.as_ref().and_then(|r| r.view(|s| s.applied)) {
         cut_contradiction(&mut log, &applied).await?;
@@ -180,7 +198,7 @@ pub(crate) async fn open(
     if let Some(initial) = new_group {
         members::begin(&mut log, &initial.members).await?;
     }
-    let group = opening.start(log, replica, vote, opened_in, prelude).await?;
+    let group = opening.start(log, replica, vote, opened_in, floor, prelude).await?;
     if new_group.is_some_and(|initial| initial.first) {
         // If the replica has stopped since, others will be elected.
         let _ = group.campaign().await;
@@ -205,35 +223,6 @@ pub(super) async fn cut_contradiction(
 }
 
 impl Opening<'_> {
-    /// Loads the initial state, if there is one. `last` is the log's last entry, and `own` the
-    /// replica's epoch.
-    async fn state(
-        &self,
-        log: &LogStore,
-        last: Option<&LogId>,
-        own: u64,
-        origin: &Origin,
-    ) -> Result<Option<Replica>, OpenError> {
-        let (deps, id) = (self.deps, self.id);
-        let mut replica = match self.closed {
-            Closed::Unreadable => None,
-            Closed::Unknown | Closed::Parked(_) => load(deps, id, self.kind).await?,
-        };
-        if let Some((LogIndex(purged), _)) = log.wal().purged()
-            && replica.as_ref().is_none_or(|r| *r.applied().borrow() <= purged)
-        {
-            tracing::info!(group = %id, purged, "the checkpoint is lost; requesting a snapshot from the other replicas");
-            let fetched = self.fetch_from_any(Wanted::Covering(purged), own).await?;
-            replica = Some(fetched.ok_or(OpenError::NoState(id))?);
-        }
-        let is_new = last.is_none() && replica.is_none();
-        if is_new && matches!(origin, Origin::Joins) {
-            let fetched = self.fetch_from_any(Wanted::Latest, own).await?;
-            replica = Some(fetched.ok_or(OpenError::NoState(id))?);
-        }
-        Ok(replica)
-    }
-
     /// Asks each replica once for a snapshot of this epoch or later, starting with an interrupted
     /// transfer.
     async fn fetch_from_any(
@@ -295,7 +284,13 @@ pub(in crate::group) async fn load(
     id: GroupId,
     kind: MachineKind,
 ) -> Result<Option<Replica>, OpenError> {
-    let loaded = deps.checkpointer.load(id, kind).await;
+    let (start, level) = (repair::start(&deps.wal.group(id)), deps.env.level);
+    let is_in_doubt = deps.doubts.has(id);
+    let suffices = move |header: Option<&Bytes>| {
+        let applied = header.and_then(|it| wire::header_from(it, level).ok()?.0.last_log_id);
+        applied.map_or(!is_in_doubt && start == 0, |applied| applied.index + 1 >= start)
+    };
+    let loaded = deps.checkpointer.load_checked(id, kind, suffices).await;
     let loaded = loaded.map_err(|error| match unloadable(&error) {
         Some(cause) => OpenError::Broken(Broken {
             cause,

@@ -19,11 +19,12 @@ use crate::group::network::{FollowerLeases, Network, ThriftyReplication, UnsentC
 use crate::group::proposer::Proposer;
 use crate::group::replica::Replica;
 use crate::group::state_machine::{Installed, StateMachine};
-use crate::group::types::Vote;
+use crate::group::types::{LogId, Vote};
 use crate::group::{Group, Prelude, RaftHandle};
 use crate::machine::Machine;
 use crate::planted::{Bug, planted};
 use crate::types::GroupId;
+use crate::wal::GroupLog;
 
 impl Opening<'_> {
     /// Starts the replica. `vote` is its last vote, and `opened_in` the epoch of that vote.
@@ -33,32 +34,16 @@ impl Opening<'_> {
         replica: Arc<Replica>,
         vote: Option<Vote>,
         opened_in: Option<u64>,
+        floor: Option<LogId>,
         prelude: Option<Arc<Prelude>>,
     ) -> Result<Group, OpenError> {
         let deps = self.deps;
         let wal = log.wal().clone();
-        let acks = Arc::<LeaderLease>::default();
-        let repair = Arc::new(Repair::new(deps.reversions.clone()));
-        let superseded = watch::Sender::new(0);
         let lease = Duration::from_millis(deps.timing.election_max_ms);
-        let leases = Arc::new(FollowerLeases::new(self.id, deps, acks.clone(), lease));
-        let dirty_flag = DirtyFlag::new(self.id, deps.dirty_groups.clone());
         replica.report_updates(deps.updated.flag(self.id));
-        let thrifty = ThriftyReplication::default();
-        let backpressure = Backpressure::new(deps, &replica, &wal);
-        let network = Network {
-            group: self.id,
-            peers: deps.peers.clone(),
-            acks: acks.clone(),
-            leases: leases.clone(),
-            repair: repair.clone(),
-            backpressure: backpressure.clone(),
-            uptime: deps.env.uptime.clone(),
-            dirty_flag: dirty_flag.clone(),
-            log: wal.clone(),
-            thrifty: thrifty.clone(),
-            superseded: superseded.clone(),
-        };
+        let network = self.network(&replica, log.wal(), lease);
+        let Network { acks, leases, repair, backpressure, dirty_flag, thrifty, superseded, .. } =
+            network.clone();
         let raft = self.start_raft(log, &replica, network).await?;
         repair.open(&raft);
         backpressure.open(&raft);
@@ -95,7 +80,26 @@ impl Opening<'_> {
             closing: CancellationToken::new(),
             superseded,
             opened_in,
+            floor,
+            wants_to_close: AtomicBool::new(false),
         })
+    }
+
+    fn network(&self, replica: &Arc<Replica>, log: &GroupLog, lease: Duration) -> Network {
+        let (deps, acks) = (self.deps, Arc::<LeaderLease>::default());
+        Network {
+            group: self.id,
+            peers: deps.peers.clone(),
+            leases: Arc::new(FollowerLeases::new(self.id, deps, acks.clone(), lease)),
+            acks,
+            repair: Arc::new(Repair::new(deps.reversions.clone())),
+            backpressure: Backpressure::new(deps, replica, log),
+            uptime: deps.env.uptime.clone(),
+            dirty_flag: DirtyFlag::new(self.id, deps.dirty_groups.clone()),
+            log: log.clone(),
+            thrifty: ThriftyReplication::default(),
+            superseded: watch::Sender::new(0),
+        }
     }
 
     /// The end of the lease that it may have granted just before it stopped.
@@ -106,10 +110,13 @@ impl Opening<'_> {
         lease: Duration,
     ) -> Option<Duration> {
         let me = self.deps.peers.me();
+        if self.deps.doubts.has(self.id) && self.replicas.iter().any(|node| *node != me) {
+            return Some(now + lease);
+        }
         vote.filter(|vote| vote.committed && vote.leader_id.voted_for != me)?;
         let followed_until = match self.closed {
             Closed::Parked(since) => since,
-            Closed::Unknown | Closed::Unreadable => now,
+            Closed::Unknown | Closed::Unreadable | Closed::Damaged => now,
         };
         Some(followed_until + lease).filter(|until| now < *until)
     }

@@ -33,11 +33,17 @@ pub trait ReplicaService: Send + Sync {
     /// Answers a message of the group. Messages take effect in the order in which their futures are
     /// first polled.
     fn answer(self: Arc<Self>, message: Body) -> BoxFuture<'static, Body>;
-    /// One payload, for a replica whose own copy is damaged.
-    fn read_payload(
+    /// Payloads, for a replica whose own copies are damaged.
+    fn give_payloads(
         self: Arc<Self>,
         request: pb::PayloadRequest,
     ) -> BoxFuture<'static, Result<pb::PayloadReply, Status>>;
+
+    /// The end of the log, and entries for a replica whose own are damaged.
+    fn give_log(
+        self: Arc<Self>,
+        request: pb::LogRequest,
+    ) -> BoxFuture<'static, Result<pb::LogReply, Status>>;
     /// Fetches the snapshot that a leader offers, unless the replica has applied as much.
     fn take_offer(
         self: Arc<Self>,
@@ -137,6 +143,12 @@ impl Service {
         Ok(caller)
     }
 
+    fn check_call(&self, caller: &Caller, from: u64, cluster: &str, to: u64) -> Result<(), Status> {
+        check_number(&self.peers, caller, NodeId(from))?;
+        self.check_cluster(cluster)?;
+        self.check_recipient(to)
+    }
+
     fn check_cluster(&self, theirs: &str) -> Result<(), Status> {
         let ours = self.peers.cluster();
         if ours.is_empty() || theirs != ours {
@@ -168,17 +180,26 @@ impl pb::peers_server::Peers for Service {
         answered.map(Response::new)
     }
 
-    async fn read_payload(
+    async fn read_payloads(
         &self,
         request: Request<pb::PayloadRequest>,
     ) -> Result<Response<pb::PayloadReply>, Status> {
         let caller = caller_of(&request);
         let request = request.into_inner();
-        check_number(&self.peers, &caller, NodeId(request.from))?;
-        self.check_cluster(&request.cluster)?;
-        self.check_recipient(request.to)?;
+        self.check_call(&caller, request.from, &request.cluster, request.to)?;
         let group = self.inbound.group(GroupId(request.group));
-        group.read_payload(request).await.map(Response::new)
+        group.give_payloads(request).await.map(Response::new)
+    }
+
+    async fn read_log(
+        &self,
+        request: Request<pb::LogRequest>,
+    ) -> Result<Response<pb::LogReply>, Status> {
+        let caller = caller_of(&request);
+        let request = request.into_inner();
+        self.check_call(&caller, request.from, &request.cluster, request.to)?;
+        let group = self.inbound.group(GroupId(request.group));
+        group.give_log(request).await.map(Response::new)
     }
 
     async fn offer_snapshot(
@@ -188,9 +209,7 @@ impl pb::peers_server::Peers for Service {
         let caller = caller_of(&request);
         let offer = request.into_inner();
         let leader = offer.vote.as_ref().map_or(0, |vote| vote.node);
-        check_number(&self.peers, &caller, NodeId(leader))?;
-        self.check_cluster(&offer.cluster)?;
-        self.check_recipient(offer.to)?;
+        self.check_call(&caller, leader, &offer.cluster, offer.to)?;
         let group = self.inbound.group(GroupId(offer.group));
         group.take_offer(offer).await.map(Response::new)
     }
@@ -201,9 +220,7 @@ impl pb::peers_server::Peers for Service {
     ) -> Result<Response<pb::SnapshotChunk>, Status> {
         let caller = caller_of(&request);
         let request = request.into_inner();
-        check_number(&self.peers, &caller, NodeId(request.from))?;
-        self.check_cluster(&request.cluster)?;
-        self.check_recipient(request.to)?;
+        self.check_call(&caller, request.from, &request.cluster, request.to)?;
         let group = self.inbound.group(GroupId(request.group));
         group.read_snapshot(request).await.map(Response::new)
     }

@@ -103,7 +103,7 @@ impl BlobStore {
 
     /// Rolls back a write that ran out of space or met damage, and frees its payloads.
     fn take_back(&self, group: GroupId) -> Result<(), StoreError> {
-        if self.has_aside(group) {
+        if self.keeps_files(group) {
             return Ok(());
         }
         let others = self.files_of_staged(group);
@@ -113,7 +113,7 @@ impl BlobStore {
         };
         // It may have turned out to be damaged just now: then nothing is known of its files, and
         // what there is may be older than what a delta builds on.
-        if self.has_aside(group) {
+        if self.keeps_files(group) {
             return Ok(());
         }
         index.remove_orphans(&others)?;

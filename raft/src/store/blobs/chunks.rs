@@ -6,7 +6,7 @@ use bytes::Bytes;
 use prost::Message as _;
 
 use crate::env::DiskFile;
-use crate::machine::row::numbered_key;
+use crate::machine::row::{number_in_key, numbered_key};
 use crate::machine::{Bits, Row, tables};
 
 /// One chunk.
@@ -132,11 +132,16 @@ impl Chunks {
 }
 
 /// The key of a chunk's row.
-fn key(first: u64) -> Bytes {
+pub(super) fn key(first: u64) -> Bytes {
     numbered_key(tables::CHUNKS, first)
 }
 
 impl Entry {
+    /// The numbers of its live payloads, if it begins at `first`.
+    pub(super) fn numbers(&self, first: u64) -> Vec<u64> {
+        self.live.iter().map(|offset| first + offset).collect()
+    }
+
     /// The offsets of its list's copies.
     pub(super) fn lists(&self) -> impl Iterator<Item = u64> {
         [self.list_at, self.copy_at].into_iter()
@@ -200,4 +205,10 @@ impl Entry {
             changed: false,
         })
     }
+}
+
+/// The chunks that a checkpoint's rows describe, by their first sequence.
+pub(super) fn in_rows(rows: &[(Bytes, Bytes)]) -> impl Iterator<Item = (u64, Entry)> {
+    let rows = rows.iter().filter(|(key, _)| key.first() == Some(&tables::CHUNKS));
+    rows.filter_map(|(key, row)| Some((number_in_key(key).ok()?, Entry::decode(row.clone()).ok()?)))
 }

@@ -66,7 +66,7 @@ impl Damage {
 
 impl DamageReports {
     /// Notes a failed read, and returns its error.
-    pub(super) fn report(&self, location: Location, cause: io::Error) -> io::Error {
+    pub(crate) fn report(&self, location: Location, cause: io::Error) -> io::Error {
         let mut states = self.states.lock();
         let known = states.iter().position(|(known, _)| *known == location);
         let index = known.unwrap_or_else(|| {

@@ -145,20 +145,6 @@ pub(super) fn remove_all(files: &OpenFiles, directory: &Path) -> Result<(), Stor
     numbers.into_iter().try_for_each(|number| remove(files, directory, number, InUse::Remove))
 }
 
-/// Removes the files of all other groups.
-pub(super) fn remove_orphans(
-    files: &OpenFiles,
-    all: &Path,
-    known: &[GroupId],
-) -> Result<(), StoreError> {
-    for path in list(&*files.disk, all)? {
-        if number(&path).is_some_and(|group| !known.contains(&GroupId(group))) {
-            remove_all(files, &path)?;
-        }
-    }
-    Ok(())
-}
-
 /// Makes the directory of all groups, durably.
 pub(super) fn prepare(disk: &dyn Disk, directory: &Path) -> Result<(), StoreError> {
     disk.create_dir_all(directory).map_err(failed)?;

@@ -172,12 +172,14 @@ impl BlobIndex {
 
     /// Removes the files that are neither open here nor one of the `others`.
     pub(super) fn remove_orphans(&self, others: &BTreeSet<u64>) -> Result<(), StoreError> {
-        let numbers = files::numbers(&*self.files.disk, &self.directory)?.into_iter();
-        for number in
-            numbers.filter(|number| !self.open.contains_key(number) && !others.contains(number))
-        {
-            files::remove(&self.files, &self.directory, number, InUse::Keep)?;
+        let present = BTreeSet::from_iter(files::numbers(&*self.files.disk, &self.directory)?);
+        let is_used = |number: &u64| self.open.contains_key(number) || others.contains(number);
+        for number in present.iter().filter(|number| !is_used(number)) {
+            files::remove(&self.files, &self.directory, *number, InUse::Keep)?;
         }
+        // The rows prove that these files were removed, and are not just absent.
+        let [group, _] = files::id(&self.directory, 0);
+        self.files.release_except(group, |file| is_used(&file) || present.contains(&file));
         Ok(())
     }
 }

@@ -4,27 +4,26 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::sync::Arc;
 
-use super::chunks::Entry;
+use super::chunks::{self, Entry};
 use super::damage::{DamageReports, Location};
 use super::index::{Placed, read_list};
 use super::{BlobStore, files};
 use crate::env::DiskFile;
-use crate::machine::row::number_in_key;
-use crate::machine::{Chunk, Stored, tables};
+use crate::machine::{Chunk, Stored};
 use crate::store::StoreError;
 use crate::types::GroupId;
 
 /// A payload file and its chunks. Calls block.
 pub(crate) struct FileContents {
-    file: Arc<dyn DiskFile>,
-    chunks: Vec<(u64, Entry)>,
+    pub(super) file: Arc<dyn DiskFile>,
+    pub(super) chunks: Vec<(u64, Entry)>,
 }
 
 /// A group's payload files.
 pub(crate) struct FileList {
     pub(crate) present: BTreeSet<u64>,
-    /// The last payload of each chunk whose file is missing.
-    pub(crate) lost: Vec<u64>,
+    /// The files that the checkpoint needs, and that are missing.
+    pub(crate) lost: BTreeSet<u64>,
 }
 
 /// What is wrong at an offset of a file.
@@ -51,8 +50,7 @@ impl BlobStore {
         let directory = files::directory(&self.directory, group);
         let present = BTreeSet::from_iter(files::numbers(&*self.files.disk, &directory)?);
         let lost = self.chunks(group, |file| !present.contains(&file)).into_iter();
-        let lost = lost.filter_map(|(first, entry)| Some(first + entry.live.iter().last()?));
-        Ok(FileList { lost: lost.collect(), present })
+        Ok(FileList { lost: lost.map(|(_, entry)| entry.file).collect(), present })
     }
 
     /// The chunks of a group's checkpoint that are in some of its files.
@@ -61,15 +59,8 @@ impl BlobStore {
             let chunks = index.chunks.iter().filter(|(_, entry)| is_wanted(entry.file));
             return chunks.map(|(first, entry)| (first, entry.clone())).collect();
         }
-        let checkpoint = self.rows.peek(group).into_iter();
-        checkpoint
-            .flat_map(|checkpoint| checkpoint.rows)
-            .filter(|(key, _)| key.first() == Some(&tables::CHUNKS))
-            .filter_map(|(key, value)| {
-                Some((number_in_key(&key).ok()?, Entry::decode(value).ok()?))
-            })
-            .filter(|(_, entry)| is_wanted(entry.file))
-            .collect()
+        let rows = self.rows.peek(group).map(|checkpoint| checkpoint.rows).unwrap_or_default();
+        chunks::in_rows(&rows).filter(|(_, entry)| is_wanted(entry.file)).collect()
     }
 
     /// Like [`BlobStore::contents`], but their reads report no further damage.
@@ -80,6 +71,26 @@ impl BlobStore {
         let contents = self.contents(location.group, location.file)?;
         Ok(contents
             .map(|contents| FileContents { file: self.muted(contents.file, location), ..contents }))
+    }
+
+    /// The last payload of each chunk in a file, if that is missing. An open handle may still read
+    /// it.
+    pub(crate) fn lost_with_file(
+        &self,
+        Location { group, file, .. }: Location,
+    ) -> Option<Vec<u64>> {
+        let path = files::path(&files::directory(&self.directory, group), file);
+        let error = self.files.disk.open(&path, false).err();
+        error.filter(|error| error.kind() == io::ErrorKind::NotFound)?;
+        let chunks = self.chunks(group, |number| number == file).into_iter();
+        Some(chunks.filter_map(|(first, entry)| entry.numbers(first).pop()).collect())
+    }
+
+    /// Opens a file whose failed reads report no damage.
+    pub(super) fn open_muted(&self, group: GroupId, file: u64) -> Option<Arc<dyn DiskFile>> {
+        let directory = files::directory(&self.directory, group);
+        let opened = files::open(&self.files, &self.cipher, &directory, file).ok()?;
+        Some(self.muted(opened, Location { group, file, at: 0 }))
     }
 
     /// The contents of a file, if the group's checkpoint uses it. The group need not be loaded.
@@ -146,9 +157,7 @@ impl FileContents {
                 Err(_) => Diagnosis::Metadata(files::head().into()),
             };
         }
-        let lost = |(first, entry): &(u64, Entry)| {
-            Diagnosis::ListLost(entry.live.iter().map(|number| first + number).collect())
-        };
+        let lost = |(first, entry): &(u64, Entry)| Diagnosis::ListLost(entry.numbers(*first));
         let has_list_there = |(_, entry): &&(u64, Entry)| entry.lists().any(|list| list == at);
         if let Some(chunk @ (_, entry)) = self.chunks.iter().find(has_list_there) {
             return match (entry.read_list_at(file, at), read_list(file, entry)) {

@@ -7,10 +7,13 @@
 //! A file is durable before the rows that refer to it. Unreferenced files are removed when the
 //! group loads. This is a layer over any [`Store`], and a checkpoint is still one atomic write.
 //!
+//! Absence is no proof of deletion. While a group's checkpoint is missing, damaged or older than
+//! its log needs, all its files stay. A checkpoint that has lost a file stays, too (`restore.rs`).
+//!
 //! A file is removed with its last message. The remainder of a nearly empty file is moved to the
 //! newest one.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -21,6 +24,7 @@ use super::{DamagedCheckpoint, Store, StoreError};
 use crate::env::Disk;
 use crate::env::encryption::Cipher;
 use crate::machine::Chunk;
+use crate::planted::{Bug, planted};
 use crate::types::GroupId;
 use crate::wal::Wal;
 
@@ -34,6 +38,8 @@ mod index;
 pub(super) mod inspect;
 mod open_files;
 mod patches;
+pub(super) mod remains;
+pub(super) mod restore;
 mod reuse;
 mod runs;
 mod segments;
@@ -92,11 +98,14 @@ pub struct BlobStore {
     indexes: Mutex<BTreeMap<GroupId, BlobIndex>>,
     /// The indexes of staged snapshots.
     staged: Mutex<BTreeMap<GroupId, Staged>>,
+    /// Groups that have lost their latest checkpoint. Their files may have more than any rows say.
+    kept: Mutex<BTreeSet<GroupId>>,
+    /// The chunks that a search has found in the files of groups without a checkpoint.
+    found: Mutex<BTreeMap<GroupId, remains::Found>>,
 }
 
 impl BlobStore {
-    /// Wraps a store of rows. Removes the payload files of groups without any checkpoint, even a
-    /// damaged one.
+    /// Wraps a store of rows.
     ///
     /// # Errors
     /// If the directory cannot be read.
@@ -107,13 +116,9 @@ impl BlobStore {
         options: BlobOptions,
     ) -> Result<BlobStore, StoreError> {
         files::prepare(&*disk, directory)?;
-        let mut known = rows.groups()?;
-        known.extend(rows.aside().iter().map(|aside| aside.group));
-        let files = OpenFiles::new(disk, OPEN_FILES_MAX);
-        files::remove_orphans(&files, directory, &known)?;
         Ok(BlobStore {
             rows,
-            files,
+            files: OpenFiles::new(disk, OPEN_FILES_MAX),
             cipher: Cipher::default(),
             directory: directory.to_owned(),
             options,
@@ -121,7 +126,42 @@ impl BlobStore {
             budget: Budget::default(),
             indexes: Mutex::default(),
             staged: Mutex::default(),
+            kept: Mutex::default(),
+            found: Mutex::default(),
         })
+    }
+
+    /// Removes the payload files and claims that interrupted work has left. They belong to groups
+    /// without any checkpoint, for which `had_checkpoint` is false. Call it once, at the start.
+    ///
+    /// # Errors
+    /// If a directory cannot be read or changed.
+    pub fn remove_leftovers(
+        &self,
+        had_checkpoint: impl Fn(GroupId) -> bool,
+    ) -> Result<(), StoreError> {
+        let mut known = BTreeSet::from_iter(self.rows.groups()?);
+        known.extend(self.rows.aside().iter().map(|aside| aside.group));
+        let is_careless = planted(Bug::AbsenceAsDeletion);
+        let mut groups = BTreeSet::from_iter(files::numbers(&*self.files.disk, &self.directory)?);
+        groups.extend(self.files.segments.get().into_iter().flat_map(segments::Segments::owners));
+        for group in groups.into_iter().map(GroupId) {
+            if !known.contains(&group) && (is_careless || !had_checkpoint(group)) {
+                self.remove_files(group)?;
+            } else if is_careless {
+                let directory = files::directory(&self.directory, group);
+                let present = files::numbers(&*self.files.disk, &directory)?;
+                self.files.release_except(group.0, |file| present.contains(&file));
+            }
+        }
+        Ok(())
+    }
+
+    /// Removes all payload files of a group, and ends its claims.
+    fn remove_files(&self, group: GroupId) -> Result<(), StoreError> {
+        files::remove_all(&self.files, &files::directory(&self.directory, group))?;
+        self.files.release_except(group.0, |_| false);
+        Ok(())
     }
 
     /// Reads and writes all payload files with `cipher`. Call it right after [`BlobStore::open`].
@@ -130,10 +170,10 @@ impl BlobStore {
         BlobStore { cipher, ..self }
     }
 
-    /// See [`Store::load`]. A checkpoint that has lost a file or a list is set aside, too.
+    /// See [`Store::load`].
     ///
     /// # Errors
-    /// Any error of the store.
+    /// Any error of the store; [`StoreError::Incomplete`] if a file or a list is lost.
     pub fn load(&self, group: GroupId) -> Result<Option<Loaded>, StoreError> {
         self.indexes.lock().remove(&group);
         while let Some(checkpoint) = self.rows.load(group)? {
@@ -141,6 +181,11 @@ impl BlobStore {
                 Ok((index, loaded)) => {
                     self.indexes.lock().insert(group, index);
                     return Ok(Some(loaded));
+                }
+                Err(StoreError::Unreadable(reason) | StoreError::Unrepaired(reason))
+                    if self.lost_chunks(group)?.is_some() =>
+                {
+                    return Err(StoreError::Incomplete(reason));
                 }
                 Err(StoreError::Unreadable(reason)) => self.put_aside(group, &reason)?,
                 Err(error) => return Err(error),
@@ -161,8 +206,9 @@ impl BlobStore {
     /// # Errors
     /// Any error of the store.
     fn proven(&self, group: GroupId) -> Result<(), StoreError> {
+        self.stop_keeping(group);
         self.rows.proven(group)?;
-        if self.has_aside(group) {
+        if self.keeps_files(group) {
             return Ok(());
         }
         let others = self.files_of_staged(group);
@@ -185,8 +231,25 @@ impl BlobStore {
         self.rows.aside()
     }
 
-    fn has_aside(&self, group: GroupId) -> bool {
-        self.rows.aside().iter().any(|aside| aside.group == group)
+    /// Whether the group's files may belong to a checkpoint that is lost or damaged.
+    fn keeps_files(&self, group: GroupId) -> bool {
+        self.kept.lock().contains(&group) || self.aside().iter().any(|aside| aside.group == group)
+    }
+
+    /// The group has a whole state again, or needs none.
+    fn stop_keeping(&self, group: GroupId) {
+        self.kept.lock().remove(&group);
+        self.found.lock().remove(&group);
+    }
+
+    /// See [`Store::verify`].
+    pub(crate) fn verify(&self, group: GroupId) -> Result<u64, String> {
+        self.rows.verify(group)
+    }
+
+    /// The header of a group's checkpoint. See [`Store::peek`].
+    pub(crate) fn header(&self, group: GroupId) -> Option<Bytes> {
+        self.rows.peek(group).map(|checkpoint| checkpoint.header)
     }
 
     /// See [`Store::forget`].
@@ -197,7 +260,8 @@ impl BlobStore {
         self.indexes.lock().remove(&group);
         self.staged.lock().remove(&group);
         self.rows.forget(group)?;
-        files::remove_all(&self.files, &files::directory(&self.directory, group))
+        self.stop_keeping(group);
+        self.remove_files(group)
     }
 
     /// See [`Store::groups`].
@@ -210,7 +274,7 @@ impl BlobStore {
 
     /// Removes unreferenced files, once the rows are written.
     fn tidy(&self, group: GroupId, index: &mut BlobIndex) -> Result<(), StoreError> {
-        match self.has_aside(group) {
+        match self.keeps_files(group) {
             true => Ok(()),
             false => index.written(&self.files_of_staged(group)),
         }

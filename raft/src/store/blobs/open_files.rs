@@ -117,6 +117,13 @@ impl OpenFiles {
         Ok(())
     }
 
+    /// Ends the claims of a group's files, unless they are `kept`.
+    pub(super) fn release_except(&self, group: u64, kept: impl Fn(u64) -> bool) {
+        if let Some(segments) = self.segments.get() {
+            segments.release_except(group, kept);
+        }
+    }
+
     fn handle(&self, path: &Path) -> Option<Arc<Handle>> {
         self.handles.lock().get(path)?.upgrade()
     }

@@ -62,8 +62,9 @@ impl BlobIndex {
         }
         let (records, new_list, _) = chunk.finish();
         last.append(&records)?;
-        let (list_at, list) = (last.end, [&old_list[..], &new_list].concat());
+        let list = [&old_list[..], &new_list].concat();
         let entry = Entry { live, is_run: true, ..last.append_list(&list, end - first)? };
+        let list_at = entry.list_at;
         self.chunks.insert(first, entry);
         let run = Run::new(last.file.clone(), first, list_at, list.into());
         let run = run.map_err(|error| StoreError::Unreadable(error.to_string()))?;

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use bytes::Bytes;
 
 use super::reuse::Staged;
-use super::{BlobStore, Loaded, files};
+use super::{BlobStore, Loaded};
 use crate::machine::{Delta, LoadError, Machine, MachineKind, MessageRow, Row, RowValue, tables};
 use crate::store::{Checkpoint, StoreError};
 use crate::types::GroupId;
@@ -70,6 +70,7 @@ impl BlobStore {
         let machine = machine(kind, loaded)?;
         self.rows.commit(group, header)?;
         self.staged.lock().remove(&group);
+        self.stop_keeping(group);
         self.tidy(group, &mut index)?;
         self.indexes.lock().insert(group, index);
         Ok(machine)
@@ -87,7 +88,7 @@ impl BlobStore {
 
     /// Removes the files of an abandoned snapshot.
     fn remove_orphans(&self, group: GroupId) -> Result<(), StoreError> {
-        if self.has_aside(group) {
+        if self.keeps_files(group) {
             // The files of a damaged or unloaded checkpoint are unknown.
             return Ok(());
         }
@@ -95,7 +96,7 @@ impl BlobStore {
         match indexes.get(&group) {
             Some(index) => index.remove_orphans(&BTreeSet::new()),
             None if self.rows.groups()?.contains(&group) => Ok(()),
-            None => files::remove_all(&self.files, &files::directory(&self.directory, group)),
+            None => self.remove_files(group),
         }
     }
 
@@ -109,16 +110,37 @@ impl BlobStore {
         group: GroupId,
         kind: MachineKind,
     ) -> Result<Option<(Bytes, Machine)>, StoreError> {
+        self.load_checked(group, kind, &|_| true)
+    }
+
+    /// Like [`BlobStore::load_machine`]. `suffices` gets the header, if there is a checkpoint, and
+    /// says whether the log goes on from there. Otherwise a later checkpoint is lost, and all files
+    /// stay until the group has a whole state again.
+    pub(crate) fn load_checked(
+        &self,
+        group: GroupId,
+        kind: MachineKind,
+        suffices: &dyn Fn(Option<&Bytes>) -> bool,
+    ) -> Result<Option<(Bytes, Machine)>, StoreError> {
         while let Some(loaded) = self.load(group)? {
             let header = loaded.header.clone();
             match machine(kind, loaded) {
                 Ok(machine) => {
-                    self.proven(group)?;
+                    if suffices(Some(&header)) {
+                        self.proven(group)?;
+                    } else {
+                        self.kept.lock().insert(group);
+                    }
                     return Ok(Some((header, machine)));
                 }
                 Err(StoreError::Unreadable(reason)) => self.put_aside(group, &reason)?,
                 Err(error) => return Err(of_group(group, error)),
             }
+        }
+        if suffices(None) {
+            self.stop_keeping(group);
+        } else {
+            self.kept.lock().insert(group);
         }
         Ok(None)
     }

@@ -8,6 +8,7 @@ use prost::Message as _;
 use super::chunks::Entry;
 use super::files::{self, failed};
 use super::index::{BlobIndex, Placed, read_list};
+use super::remains;
 use super::segments::Claimed;
 use crate::env::DiskFile;
 use crate::machine::row::numbered_key;
@@ -65,7 +66,7 @@ impl BlobIndex {
         Ok(placed)
     }
 
-    fn add_chunk(
+    pub(super) fn add_chunk(
         &mut self,
         first: u64,
         messages: &[(u64, MessageRow)],
@@ -219,8 +220,8 @@ impl ActiveFile {
 
     /// Appends a chunk's list twice, because no other replica has it.
     pub(super) fn append_list(&mut self, list: &[u8], payloads: u64) -> Result<Entry, StoreError> {
-        let list_at = self.end;
-        self.append(list)?;
+        let list_at = self.end + remains::FRAME_BYTES as u64;
+        self.append(&[&remains::frame(list_at, list)[..], list].concat())?;
         // The second copy replaces a damaged first one. An encrypted file has padding before it.
         let copy_at = self.end;
         self.append(list)?;

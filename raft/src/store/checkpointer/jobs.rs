@@ -24,8 +24,11 @@ const LOADS_MAX: usize = 16;
 
 pub(super) type Answer<T> = oneshot::Sender<Result<T, StoreError>>;
 
+/// See [`BlobStore::load_checked`].
+type Suffices = Box<dyn Fn(Option<&Bytes>) -> bool + Send>;
+
 pub(super) enum Task {
-    Load(MachineKind, Answer<Option<(Bytes, Machine)>>),
+    Load(MachineKind, Suffices, Answer<Option<(Bytes, Machine)>>),
     Peek(u8, Answer<Option<Vec<Bytes>>>),
     Write(Bytes, Delta, Answer<Vec<(u64, Stored)>>),
     Stage(Delta, Answer<()>),
@@ -135,7 +138,7 @@ mod tests {
     }
 
     fn load() -> Task {
-        Task::Load(MachineKind::Queue, oneshot::channel().0)
+        Task::Load(MachineKind::Queue, Box::new(|_| true), oneshot::channel().0)
     }
 
     #[tokio::test]

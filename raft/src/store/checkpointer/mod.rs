@@ -104,7 +104,28 @@ impl Checkpointer {
         group: GroupId,
         kind: MachineKind,
     ) -> Result<Option<(Bytes, Machine)>, StoreError> {
-        self.ask(group, |answer| Task::Load(kind, answer)).await
+        self.load_checked(group, kind, |_| true).await
+    }
+
+    /// See [`BlobStore::load_checked`].
+    pub(crate) async fn load_checked(
+        &self,
+        group: GroupId,
+        kind: MachineKind,
+        suffices: impl Fn(Option<&Bytes>) -> bool + Send + 'static,
+    ) -> Result<Option<(Bytes, Machine)>, StoreError> {
+        self.ask(group, |answer| Task::Load(kind, Box::new(suffices), answer)).await
+    }
+
+    /// See [`BlobStore::remains`]. It runs beside the worker, because it may read all files.
+    pub(crate) async fn remains(
+        &self,
+        env: &Env,
+        group: GroupId,
+        numbers: Vec<u64>,
+    ) -> std::io::Result<(Option<Bytes>, Vec<Bytes>)> {
+        let store = self.store.clone();
+        env.io.run(move || store.remains(group, &numbers)).await
     }
 
     /// The values of one table's rows in a group's checkpoint.
@@ -232,7 +253,9 @@ impl Worker {
     fn run(&mut self, Job { group, task, slot }: Job) {
         let (store, since) = (&*self.store, Instant::now());
         match task {
-            Task::Load(kind, answer) => reply(answer, || store.load_machine(group, kind)),
+            Task::Load(kind, suffices, answer) => {
+                reply(answer, || store.load_checked(group, kind, &suffices));
+            }
             Task::Peek(table, answer) => reply(answer, || Ok(store.peek(group, table))),
             Task::Write(header, delta, answer) => {
                 let caller = Caller { answer, since, _slot: slot };

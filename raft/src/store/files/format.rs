@@ -170,6 +170,11 @@ pub(super) fn record_bytes(head: &[u8; RECORD_HEAD_BYTES]) -> Option<usize> {
     (length <= BODY_BYTES_MAX).then_some(RECORD_HEAD_BYTES + length)
 }
 
+/// The checksum that a whole record has, XOR the one that it should have.
+pub(super) fn syndrome(record: &[u8], file: FileId, position: u64) -> u32 {
+    u32_at(record, 0) ^ checksum(file, position, &record[4..])
+}
+
 /// The record in bytes that stand at `position` of a file. Decrypts them in place.
 pub(super) fn read<'a>(
     bytes: &'a mut [u8],
@@ -178,7 +183,7 @@ pub(super) fn read<'a>(
     position: u64,
 ) -> Result<Record<'a>, FormatError> {
     let head = bytes.first_chunk::<RECORD_HEAD_BYTES>().ok_or(FormatError::Damaged)?;
-    if u32_at(head, 0) != checksum(file, position, &bytes[4..]) {
+    if syndrome(bytes, file, position) != 0 {
         return Err(FormatError::Damaged);
     }
     let stored_kind = head[8];

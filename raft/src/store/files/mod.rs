@@ -40,6 +40,7 @@ use index_cache::IndexCache;
 use write::Begun;
 
 mod compact;
+mod correct;
 mod damaged;
 pub(crate) mod digest;
 mod draft;
@@ -216,6 +217,10 @@ impl Store for FileStore {
         self.peek_newest(group)
     }
 
+    fn verify(&self, group: GroupId) -> Result<u64, String> {
+        self.verify_newest(group)
+    }
+
     fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError> {
         let begun = self.begin(group, header, delta)?;
         let mut failed = self.finish(vec![(group, begun)]);
@@ -280,6 +285,9 @@ struct Group {
     generations: Vec<u64>,
     /// The newest damaged generation; 0 if there is none.
     aside: u64,
+    /// The generation and the number of the last commit that this process has seen. It tells a file
+    /// that was cut short from one whose last write was torn.
+    seen: (u64, u64),
     /// A staged snapshot. Boxed, because few groups have one.
     draft: Option<Box<Draft>>,
 }
@@ -306,6 +314,12 @@ impl Group {
 impl Groups {
     fn of(&mut self, group: GroupId) -> &mut Group {
         self.all.entry(group).or_default()
+    }
+
+    /// Caches the index of a group's current file.
+    fn keep(&mut self, group: GroupId, open: draft::Open, options: FileStoreOptions) {
+        self.of(group).seen = (open.commit.generation, open.commit.number);
+        self.warm.keep(group, open, options);
     }
 
     /// Forgets a group.

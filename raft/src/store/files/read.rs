@@ -91,6 +91,13 @@ impl Source<'_> {
         {
             return Err(self.damaged(torn_at, "committed data is damaged"));
         }
+        // The commits' digests have confirmed these corrections.
+        for (at, byte) in records.corrected.iter().filter(|(at, _)| *at < end) {
+            let written =
+                self.file.write_all_at(&[*byte], *at).and_then(|()| self.file.sync_data());
+            tracing::warn!(path = %self.path.display(), at, is_written = written.is_ok(),
+                "corrected a flipped bit in a checkpoint; check the disk");
+        }
         Ok(Found {
             is_torn: end < records.length(),
             tail: Tail::at(self.file, self.cipher.clone(), records.id(), end),

@@ -3,6 +3,7 @@
 use std::path::Path;
 use std::sync::Arc;
 
+use super::correct;
 use super::format::{self, FileId, HEAD_BYTES, MARK, RECORD_HEAD_BYTES, Record};
 use super::read::ReadError;
 use crate::env::DiskFile;
@@ -24,6 +25,8 @@ pub(super) struct Records<'a> {
     buffer: Vec<u8>,
     /// Where the buffer begins in the file.
     buffer_at: u64,
+    /// The bytes in which a bit was corrected, and their right values.
+    pub(super) corrected: Vec<(u64, u8)>,
 }
 
 /// The result of reading a record.
@@ -46,6 +49,7 @@ impl<'a> Records<'a> {
         let mut head = [0; HEAD_BYTES];
         let read = file.read_exact_at(&mut head, 0);
         read.map_err(|error| ReadError::reading(&error, path))?;
+        let corrected = Vec::from_iter(correct::head(&mut head).map(|at| (at as u64, head[at])));
         let id = format::read_head(&head).map_err(|error| ReadError::of(error, path, 0))?;
         if id.group != group {
             return Err(ReadError::Damaged(format!("{} belongs to {}", path.display(), id.group)));
@@ -59,6 +63,7 @@ impl<'a> Records<'a> {
             position: HEAD_BYTES as u64,
             buffer: Vec::new(),
             buffer_at: HEAD_BYTES as u64,
+            corrected,
         })
     }
 
@@ -77,7 +82,7 @@ impl<'a> Records<'a> {
 
     pub(super) fn next(&mut self) -> Result<Next<'_>, ReadError> {
         let position = self.position;
-        let Some(length) = self.next_bytes()? else {
+        let Some(length) = self.next_corrected()? else {
             return Ok(Next::Nothing { position });
         };
         self.position += length as u64;
@@ -121,6 +126,28 @@ impl<'a> Records<'a> {
             }
             self.position = start + 1;
         }
+    }
+
+    /// Like [`Records::next_bytes`], but only for a record with a valid checksum. It corrects one
+    /// flipped bit.
+    fn next_corrected(&mut self) -> Result<Option<usize>, ReadError> {
+        let length = self.next_bytes()?;
+        let (id, position) = (self.id, self.position);
+        let start = position.saturating_sub(self.buffer_at) as usize;
+        if length
+            .is_some_and(|n| format::syndrome(&self.buffer[start..start + n], id, position) == 0)
+        {
+            return Ok(length);
+        }
+        let longest = (RECORD_HEAD_BYTES + format::BODY_BYTES_MAX) as u64;
+        let bytes = (self.length - position).min(longest) as usize;
+        self.fill(bytes)?;
+        let rest = &mut self.buffer[(position - self.buffer_at) as usize..][..bytes];
+        let Some((at, length)) = correct::record(rest, id, position) else {
+            return Ok(None);
+        };
+        self.corrected.push((position + at as u64, rest[at]));
+        Ok(Some(length))
     }
 
     /// Has the next record in the buffer, and returns its length; none if the file is too short for

@@ -34,7 +34,7 @@ impl FileStore {
             match self.place.read(group, generation, Some(&mut rows)) {
                 Ok(open) => {
                     let header = open.commit.header.clone();
-                    state.groups.warm.keep(group, open, self.place.options);
+                    state.groups.keep(group, open, self.place.options);
                     let rows = rows.into_iter().collect();
                     return Ok(Some(Checkpoint { header, rows }));
                 }
@@ -53,6 +53,26 @@ impl FileStore {
         let open = self.place.read(group, generation, Some(&mut rows)).ok()?;
         let (header, rows) = (open.commit.header.clone(), rows.into_iter().collect());
         Some(Checkpoint { header, rows })
+    }
+
+    pub(super) fn verify_newest(&self, group: GroupId) -> Result<u64, String> {
+        let (mut state, place) = (self.state.lock(), &self.place);
+        let entry = state.groups.of(group);
+        let Some(generation) = entry.newest() else {
+            return Ok(0);
+        };
+        if let Ok(file) = place.disk.open(&files::rows(&place.directory, group, generation), false)
+        {
+            file.uncache(0..file.len().unwrap_or(0));
+        }
+        match place.read_again(group, generation, entry.seen) {
+            Ok(open) => Ok(open.tail.end()),
+            Err(ReadError::Damaged(reason) | ReadError::Rejected(StoreError::Reading(reason))) => {
+                Err(reason)
+            }
+            // Its load rejects it, too.
+            Err(ReadError::Rejected(_)) => Ok(0),
+        }
     }
 
     /// Hands a write to the operating system. `finish` makes it durable.
@@ -129,7 +149,7 @@ impl FileStore {
         let Some(generation) = groups.of(group).newest() else {
             return Ok(None);
         };
-        match self.place.read(group, generation, None) {
+        match self.place.read_again(group, generation, groups.of(group).seen) {
             Ok(open) => Ok(Some(open)),
             Err(ReadError::Rejected(error)) => Err(error),
             Err(ReadError::Damaged(reason)) => {
@@ -147,7 +167,7 @@ impl FileStore {
         open: Open,
     ) -> Result<(), StoreError> {
         groups.add(group, open.commit.generation);
-        groups.warm.keep(group, open, self.place.options);
+        groups.keep(group, open, self.place.options);
         self.remove_replaced_locked(groups, group)
     }
 
@@ -263,7 +283,7 @@ impl FileStore {
                 Err(error) => return Err(error),
             }
         }
-        groups.warm.keep(group, open, place.options);
+        groups.keep(group, open, place.options);
         Ok(())
     }
 }
@@ -285,6 +305,20 @@ impl Open {
 }
 
 impl Place {
+    /// Reads a file that must still have the commit that was `seen` last.
+    fn read_again(
+        &self,
+        group: GroupId,
+        generation: u64,
+        seen: (u64, u64),
+    ) -> Result<Open, ReadError> {
+        let open = self.read(group, generation, None)?;
+        if seen.0 == generation && open.commit.number < seen.1 {
+            return Err(ReadError::Damaged(format!("commit {} is lost", seen.1)));
+        }
+        Ok(open)
+    }
+
     /// Reads a file of a group, and its rows if they are wanted.
     fn read(
         &self,

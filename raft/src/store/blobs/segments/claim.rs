@@ -3,6 +3,9 @@
 //! Each extent has a segment (8 bytes), an offset (4) and a length (4). A CRC-32C of them all
 //! follows. Numbers are little-endian. The name has the range of segments, so a start reads no
 //! claim, and a damaged one still protects its segments.
+//!
+//! What no claim lists is freed. So each claim has a second name beside the payload files, and a
+//! start restores either name from the other.
 
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
@@ -41,6 +44,12 @@ impl Claim {
         let numbers = [file.parent().and_then(files::number), files::number(file)];
         let owner = numbers.map(|number| number.unwrap_or(u64::MAX));
         let bound = |number| Claim { owner, number, first: number, last: number };
+        bound(0)..=bound(u64::MAX)
+    }
+
+    /// The range of all names that belong to a group.
+    pub(super) fn all_of_group(group: u64) -> RangeInclusive<Claim> {
+        let bound = |number| Claim { owner: [group, number], number, first: number, last: number };
         bound(0)..=bound(u64::MAX)
     }
 

@@ -29,6 +29,8 @@ mod trim;
 
 use claim::Claim;
 
+/// See `claim.rs`. It is among the directories of the groups.
+const SECOND_NAMES: &str = "claims";
 /// An extent is kept only if the block needs this percentage of it.
 const USED_PERCENT_MIN: u64 = 75;
 
@@ -36,6 +38,8 @@ const USED_PERCENT_MIN: u64 = 75;
 pub(super) struct Segments {
     disk: Arc<dyn Disk>,
     directory: PathBuf,
+    /// The directory with the second name of each claim.
+    second_names: PathBuf,
     /// The store owns it. Payload handles must not keep the log open.
     wal: Weak<Wal>,
     /// Locked from the look into the log until the claim is listed. So a segment that the log has
@@ -73,28 +77,37 @@ impl BlobStore {
     /// If a directory cannot be read.
     pub fn with_log(mut self, wal: Wal, directory: &Path) -> Result<BlobStore, StoreError> {
         let (disk, mut state) = (self.files.disk.clone(), State::default());
-        let mut owners = BTreeMap::new();
-        for path in files::list(&*disk, directory)? {
-            let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
-            if let Ok(segment) = name.parse() {
-                state.links.insert(segment, false);
-                state.untrimmed.insert(segment);
-            } else if let Some(claim) = Claim::parse(name) {
-                state.next_claim = state.next_claim.max(claim.number.saturating_add(1));
-                state.claims.insert(claim);
-                owners.entry(claim.owner[0]).or_insert_with(Vec::new).push(claim);
+        let second_names = self.directory.join(SECOND_NAMES);
+        let mut names = [BTreeSet::new(), BTreeSet::new()];
+        for (place, claims) in [directory, &second_names].into_iter().zip(&mut names) {
+            for path in files::list(&*disk, place)? {
+                let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
+                if let Ok(segment) = name.parse() {
+                    state.links.insert(segment, false);
+                    state.untrimmed.insert(segment);
+                }
+                claims.extend(Claim::parse(name));
             }
         }
-        for (group, claims) in owners {
-            let files = files::numbers(&*disk, &files::directory(&self.directory, GroupId(group)))?;
-            let files = BTreeSet::from_iter(files);
-            let orphans = claims.into_iter().filter(|claim| !files.contains(&claim.owner[1]));
-            state.ended.extend(orphans.map(|claim| (claim, None)));
+        let [first, second] = &names;
+        for claim in first.symmetric_difference(second) {
+            let mut places = [directory, &second_names];
+            places.rotate_left(usize::from(second.contains(claim)));
+            let [from, to] = places.map(|place| claim.path(place));
+            // Without its first name, a claim counts as damaged and keeps its segments whole.
+            if let Err(error) = disk.create_dir_all(places[1]).and_then(|()| disk.link(&from, &to))
+            {
+                tracing::warn!(path = %to.display(), %error, "cannot restore the name of a claim");
+            }
         }
+        state.claims = first | second;
+        state.next_claim =
+            state.claims.iter().map(|it| it.number.saturating_add(1)).fold(0, u64::max);
         let wal = Arc::downgrade(self.wal.insert(Arc::new(wal)));
         self.files.segments.get_or_init(|| Segments {
             disk,
             directory: directory.to_owned(),
+            second_names,
             wal,
             state: Mutex::new(state),
         });
@@ -190,8 +203,10 @@ impl Segments {
         };
 
         if !state.links.values().rev().any(|is_new| *is_new) {
-            self.disk.create_dir_all(&self.directory)?;
-            self.disk.sync_dir(self.directory.parent().unwrap_or(&self.directory))?;
+            for directory in [&self.directory, &self.second_names] {
+                self.disk.create_dir_all(directory)?;
+                self.disk.sync_dir(directory.parent().unwrap_or(directory))?;
+            }
         }
         for segment in segments {
             if state.links.get(&segment) != Some(&true) {
@@ -217,7 +232,9 @@ impl Segments {
         file.punch(0..trim::BLOCK_BYTES)?;
         file.write_all_at(&claim::encode(extents), 0)?;
         file.sync_data()?;
-        self.disk.sync_dir(&self.directory)
+        self.disk.sync_dir(&self.directory)?;
+        // It needs no sync, because the next start restores it.
+        self.disk.link(&claim.path(&self.directory), &claim.path(&self.second_names))
     }
 
     /// Fills `record` from the recipe at offset `at` of `file`. It holds one descriptor meanwhile.

@@ -63,6 +63,19 @@ impl Segments {
         }
     }
 
+    /// Ends the claims of a group's files that have no handle, unless they are `kept`.
+    pub(in super::super) fn release_except(&self, group: u64, kept: impl Fn(u64) -> bool) {
+        let State { claims, ended, .. } = &mut *self.state.lock();
+        for claim in claims.range(Claim::all_of_group(group)).filter(|it| !kept(it.owner[1])) {
+            ended.entry(*claim).or_default();
+        }
+    }
+
+    /// The groups that have claims.
+    pub(in super::super) fn owners(&self) -> Vec<u64> {
+        self.state.lock().claims.iter().map(|claim| claim.owner[0]).collect()
+    }
+
     /// The newest untrimmed segment that the log has freed. Newest first, so that the check of all
     /// segments after a start does not delay it.
     fn due(&self, state: &State) -> Option<u64> {
@@ -80,6 +93,7 @@ impl Segments {
             let segments = state.links.range(claim.segments());
             state.untrimmed.extend(segments.map(|(segment, _)| segment));
             drop(guard);
+            self.remove(&claim.path(&self.second_names))?;
             return self.remove(&claim.path(&self.directory));
         }
         let Some(segment) = self.due(state) else {

@@ -1,0 +1,147 @@
+//! Gives up what no replica has any more, so that a damaged replica can begin a new epoch.
+//!
+//! The entries after a lost one are still applied, but their machine first skips its numbers. An
+//! old receipt handle or position can then not hit a message that it never meant. So a message may
+//! be delivered again, but none is deleted by mistake. The catalog's later entries are dropped
+//! instead, because they name groups by their numbers.
+
+use std::io;
+
+use openraft::storage::RaftLogStorage;
+use openraft::{EntryPayload, RaftLogReader};
+use prost::Message as _;
+
+use super::repair::{gap, purge_covered};
+use super::{Closed, OpenError, Opening, load};
+use crate::command::{Batch, without_newer};
+use crate::group::log::LogStore;
+use crate::group::peer_logs::Others;
+use crate::group::replica::Replica;
+use crate::group::types::{Entry, StoredMembership};
+use crate::group::{GroupDeps, Loss, epoch, wire};
+use crate::machine::{MachineKind, Skip};
+use crate::store::StoreError;
+use crate::types::GroupId;
+
+/// What a closed replica has lost. It asks no other replica, and repairs nothing.
+pub(crate) async fn assess(
+    deps: &GroupDeps,
+    id: GroupId,
+    kind: MachineKind,
+) -> Result<Vec<Loss>, OpenError> {
+    let opening = Opening { deps, id, kind, replicas: &[], closed: Closed::Damaged };
+    let mut lost = opening.restore_payloads(&mut Others::new(deps, id), false).await?;
+    let replica = if lost.is_empty() { load(deps, id, kind).await? } else { None };
+    let (log, gap) = (deps.wal.group(id), gap(&deps.wal.group(id), replica.as_ref()));
+    let mut damaged = log.damaged();
+    damaged.retain(|index| *index >= gap.start);
+    lost.extend((!gap.is_empty() && lost.is_empty()).then_some(Loss::Checkpoint(gap)));
+    lost.extend(Loss::runs(&damaged, Loss::Entries));
+    Ok(lost)
+}
+
+/// Makes a closed replica whole with what is left of it, before it begins `epoch`. Safe to retry.
+pub(in crate::group) async fn accept_losses(
+    deps: &GroupDeps,
+    kind: MachineKind,
+    log: &mut LogStore,
+    epoch: u64,
+) -> Result<(), OpenError> {
+    let (id, nodes) = (log.wal().id(), deps.peers.known());
+    let opening = Opening { deps, id, kind, replicas: &nodes, closed: Closed::Damaged };
+    let mut others = Others::new(deps, id);
+    let mut lost = opening.restore_payloads(&mut others, true).await?;
+    let replica = load(deps, id, kind).await?;
+    purge_covered(log, replica.as_ref()).await?;
+    if !log.wal().damaged().is_empty() {
+        opening.repair_entries(log, replica.as_ref(), &mut others).await?;
+    }
+    let (gap, damaged) = (gap(log.wal(), replica.as_ref()), log.wal().damaged());
+    lost.extend((!gap.is_empty()).then(|| Loss::Checkpoint(gap.clone())));
+    lost.extend(Loss::runs(&damaged, Loss::Entries));
+    if !gap.is_empty() || !damaged.is_empty() {
+        opening.apply_the_rest(log, replica, epoch).await?;
+    }
+    for loss in lost {
+        tracing::error!(group = %id, "accepted the loss of {loss}");
+    }
+    Ok(())
+}
+
+impl Opening<'_> {
+    /// Applies the readable entries, checkpoints the result as the state at the log's end, and
+    /// purges the log.
+    async fn apply_the_rest(
+        &self,
+        log: &mut LogStore,
+        replica: Option<Replica>,
+        epoch: u64,
+    ) -> Result<(), OpenError> {
+        let is_new = replica.is_none();
+        let gap = gap(log.wal(), replica.as_ref());
+        let replica = replica.unwrap_or_else(|| Replica::empty(self.kind));
+        let (mut next, mut is_behind_loss) = (gap.start.max(gap.end), !gap.is_empty());
+        let mut has_skipped = false;
+        for end in log.wal().damaged().into_iter().chain([log.wal().range().end]) {
+            if is_behind_loss && self.kind == MachineKind::Catalog {
+                break;
+            }
+            if is_behind_loss && !std::mem::replace(&mut has_skipped, true) {
+                replica.update(None, |state| {
+                    let before = epoch::of_term(state.applied.map_or(0, |id| *id.leader_id));
+                    Skip::between(before, epoch).map(|skip| state.machine.skip_numbers(skip))
+                })?;
+            }
+            while next < end {
+                for entry in log.limited_get_log_entries(next, end).await? {
+                    self.apply(&replica, entry, has_skipped)?;
+                    next += 1;
+                }
+                tokio::task::yield_now().await;
+            }
+            (next, is_behind_loss) = (next.max(end + 1), true);
+        }
+        if self.kind == MachineKind::Catalog
+            && replica.read(|it| it.as_catalog().is_none_or(|it| it.version() == 0))
+        {
+            let reason =
+                "nothing is left of the catalog here; try another node, or restore a backup";
+            return Err(io::Error::new(io::ErrorKind::NotFound, reason).into());
+        }
+        let (_, last) = self.end(log).await?;
+        let (header, mut delta) = replica.update(None, |state| {
+            state.applied = last;
+            (wire::header_to(&state.meta(), state.machine.level()), state.machine.take_delta())
+        })?;
+        delta.clear |= is_new;
+        match self.deps.checkpointer.write(self.id, header, delta).await {
+            Err(StoreError::Full(_)) => return Err(OpenError::NoState(self.id)),
+            written => written?,
+        };
+        if let Some(last) = last {
+            log.purge(last).await?;
+        }
+        Ok(())
+    }
+
+    /// Applies an entry as the state machine does. Numbers that were skipped already cover the
+    /// epochs in between.
+    fn apply(&self, replica: &Replica, entry: Entry, has_skipped: bool) -> io::Result<()> {
+        let batch = match &entry.payload {
+            EntryPayload::Normal(payload) => Some(Batch::decode(payload.batch())?),
+            EntryPayload::Blank | EntryPayload::Membership(_) => None,
+        };
+        replica.update(Some(entry.log_id.index), |state| {
+            if let EntryPayload::Membership(membership) = entry.payload {
+                state.membership = StoredMembership::new(Some(entry.log_id), membership);
+            }
+            let before = state.applied.replace(entry.log_id);
+            if !has_skipped {
+                epoch::skip_numbers(&mut state.machine, before, entry.log_id);
+            }
+            if let Some(batch) = batch {
+                state.machine.apply(&without_newer(self.kind, batch, self.deps.env.level));
+            }
+        })
+    }
+}

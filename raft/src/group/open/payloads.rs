@@ -1,0 +1,109 @@
+//! Fetches the payloads of a replica's lost chunks from the other replicas, open or closed.
+
+use std::collections::BTreeMap;
+
+use super::{Closed, OpenError, Opening};
+use crate::group::peer_logs::{Others, WANTED_MAX};
+use crate::group::{Loss, epoch, wire};
+use crate::machine::{MachineKind, MessageRow};
+use crate::store::{BlobStore, Restoring, StoreError};
+use crate::types::Millis;
+
+/// The blocks of a run that are in memory at a time.
+const BLOCKS_MAX: usize = 16;
+
+impl Opening<'_> {
+    /// Restores each lost chunk whose payloads all have a copy. Returns the payloads that have
+    /// none.
+    ///
+    /// If it `accepts` their loss, it restores every chunk. A queue then loses those messages, and
+    /// placeholders stand in for anything else.
+    pub(super) async fn restore_payloads(
+        &self,
+        others: &mut Others<'_>,
+        accepts: bool,
+    ) -> Result<Vec<Loss>, OpenError> {
+        let (id, mut lost) = (self.id, Vec::new());
+        let restoring = self.deps.checkpointer.run(id, move |store| store.lost_chunks(id)).await?;
+        let Some(mut restoring) = restoring else {
+            return Ok(Vec::new());
+        };
+        let applied = wire::header_from(&restoring.header, self.deps.env.level)?.0.last_log_id;
+        let epoch = epoch::of_term(applied.map_or(0, |id| *id.leader_id));
+        let mut sent = Millis(0);
+        while let Some((numbers, is_run)) = restoring.next() {
+            let before = lost.len();
+            for some in numbers.chunks(if is_run { BLOCKS_MAX } else { WANTED_MAX }) {
+                let mut found = self.fetch_payloads(some, epoch, others).await;
+                lost.extend(some.iter().filter(|number| !found.contains_key(number)));
+                if lost.len() > before && !accepts {
+                    continue;
+                }
+                let is_needed =
+                    |number| self.kind != MachineKind::Queue || restoring.has_row(number);
+                let payloads = some.iter().filter_map(|&number| {
+                    let placeholder =
+                        || is_needed(number).then(|| MessageRow::placeholder(sent, ""));
+                    let payload = found.remove(&number).or_else(placeholder)?;
+                    sent = payload.sent();
+                    Some((number, payload))
+                });
+                let payloads = payloads.collect();
+                restoring = self.step(restoring, |it, _| it.add(payloads)).await?;
+            }
+            if lost.len() == before || accepts {
+                restoring = self.step(restoring, Restoring::commit).await?;
+                tracing::warn!(group = %id, payloads = numbers.len(), "restored a lost chunk");
+                continue;
+            }
+            restoring = self.step(restoring, |it, _| it.skip()).await?;
+            // The others may have dropped them since. A snapshot is tried before the rest is
+            // copied.
+            if self.closed != Closed::Damaged {
+                break;
+            }
+        }
+        Ok(Loss::runs(&lost, Loss::Payloads).collect())
+    }
+
+    async fn fetch_payloads(
+        &self,
+        numbers: &[u64],
+        epoch: u64,
+        others: &mut Others<'_>,
+    ) -> BTreeMap<u64, MessageRow> {
+        let mut found = BTreeMap::new();
+        for node in self.replicas.iter().filter(|node| **node != self.deps.peers.me()) {
+            let mut wanted = numbers.to_vec();
+            wanted.retain(|number| !found.contains_key(number));
+            while !wanted.is_empty()
+                && let Some(records) = others.payloads(*node, &wanted, epoch).await
+                && (1..=wanted.len()).contains(&records.len())
+            {
+                let records = wanted.drain(..records.len()).zip(records);
+                found
+                    .extend(records.filter_map(|(at, it)| Some((at, MessageRow::of_record(&it)?))));
+            }
+        }
+        found
+    }
+
+    /// Runs a step on the store's worker. A failed one frees what it has written.
+    async fn step(
+        &self,
+        mut restoring: Restoring,
+        step: impl FnOnce(&mut Restoring, &BlobStore) -> Result<(), StoreError> + Send + 'static,
+    ) -> Result<Restoring, OpenError> {
+        let run = move |store: &BlobStore| match step(&mut restoring, store) {
+            Err(error @ StoreError::Full(_)) => restoring.skip().and(Err(error)),
+            done => done.map(|()| restoring),
+        };
+        match self.deps.checkpointer.run(self.id, run).await {
+            Err(error @ (StoreError::Full(_) | StoreError::NoBase(_))) => {
+                tracing::warn!(group = %self.id, %error, "cannot restore lost payloads yet");
+                Err(OpenError::NoState(self.id))
+            }
+            done => Ok(done?),
+        }
+    }
+}

@@ -1,0 +1,305 @@
+//! Makes a replica whole before it opens. It keeps what is good, and gets the rest from the others.
+//!
+//! A replica that lacks anything it has acknowledged stays closed, so it helps no candidate. The
+//! rules follow "Protocol-Aware Recovery for Consensus-Based Storage" (FAST 2018), section 3.4:
+//! - A damaged entry that the state covers is purged.
+//! - Any other comes from a replica that has it, or a snapshot covers it.
+//! - If no other replica ever had it, it was never committed, and is truncated.
+//! - If the end of the log is in doubt, the others tell the highest term and the last entry.
+
+use std::collections::BTreeSet;
+use std::io;
+
+use openraft::storage::RaftLogStorage;
+use openraft::{EntryPayload, RaftLogReader};
+
+use super::{Closed, OpenError, Opening, cut_contradiction, load};
+use crate::group::log::LogStore;
+use crate::group::peer_logs::{self, Others, WANTED_MAX};
+use crate::group::replica::Replica;
+use crate::group::snapshot::Wanted;
+use crate::group::types::{LeaderId, LogId, Vote};
+use crate::group::{Damage, Loss, epoch, wire};
+use crate::planted::{Bug, planted};
+use crate::store::StoreError;
+use crate::types::{GroupId, LogIndex, NodeId};
+use crate::wal::GroupLog;
+
+/// The state of a replica whose log goes on from it.
+pub(super) struct Whole {
+    pub(super) replica: Option<Replica>,
+    /// See [`Group::floor`](crate::group::Group::floor).
+    pub(super) floor: Option<LogId>,
+}
+
+impl Opening<'_> {
+    /// Loads the state, and repairs it and the log.
+    pub(super) async fn make_whole(&self, log: &mut LogStore) -> Result<Whole, OpenError> {
+        let mut others = Others::new(self.deps, self.id);
+        let (mut replica, mut lost) = self.checkpoint(&mut others).await?;
+        purge_covered(log, replica.as_ref()).await?;
+        if !log.wal().damaged().is_empty() {
+            self.repair_entries(log, replica.as_ref(), &mut others).await?;
+        }
+        let needed = log.wal().damaged().pop().or(gap(log.wal(), replica.as_ref()).next_back());
+        if let Some(index) = needed {
+            tracing::info!(group = %self.id, index, "requesting a snapshot in place of what is lost");
+            let epoch = epoch::of_term(self.end(log).await?.0);
+            let Some(fetched) = self.fetch_from_any(Wanted::Covering(index), epoch).await? else {
+                let gap = Some(gap(log.wal(), replica.as_ref())).filter(|gap| !gap.is_empty());
+                lost.extend(gap.filter(|_| lost.is_empty()).map(Loss::Checkpoint));
+                lost.extend(Loss::runs(&log.wal().damaged(), Loss::Entries));
+                return Err(self.damaged(log, lost, others).await);
+            };
+            purge_covered(log, Some(&*replica.insert(fetched))).await?;
+        }
+        if !self.deps.doubts.has(self.id) {
+            return Ok(Whole { replica, floor: None });
+        }
+        match self.clear_doubt(log, replica, &mut others).await? {
+            Some(whole) => Ok(whole),
+            None => Err(self.damaged(log, vec![Loss::End], others).await),
+        }
+    }
+
+    /// Loads the checkpoint. If it lacks payloads that no replica provides, it returns those.
+    async fn checkpoint(
+        &self,
+        others: &mut Others<'_>,
+    ) -> Result<(Option<Replica>, Vec<Loss>), OpenError> {
+        match self.closed {
+            Closed::Unreadable => return Ok((None, Vec::new())),
+            // A load does not read every list.
+            Closed::Damaged => {}
+            Closed::Unknown | Closed::Parked(_) => {
+                match load(self.deps, self.id, self.kind).await {
+                    Err(OpenError::Store(error @ StoreError::Incomplete(_))) => {
+                        tracing::error!(group = %self.id, %error, "fetching lost payloads");
+                    }
+                    loaded => return Ok((loaded?, Vec::new())),
+                }
+            }
+        }
+        let lost = self.restore_payloads(others, false).await?;
+        if !lost.is_empty() {
+            return Ok((None, lost));
+        }
+        Ok((load(self.deps, self.id, self.kind).await?, lost))
+    }
+
+    /// Fetches the damaged entries, and truncates those that were never committed.
+    pub(super) async fn repair_entries(
+        &self,
+        log: &mut LogStore,
+        replica: Option<&Replica>,
+        others: &mut Others<'_>,
+    ) -> Result<(), OpenError> {
+        let (me, before) = (self.deps.peers.me(), log.wal().damaged());
+        if planted(Bug::LostEntryDropped) {
+            return Ok(log.wal().truncate_after(previous(before[0])).map_err(io::Error::from)?);
+        }
+        let needed = self.must_answer(log, replica).await?;
+        // Each other replica lacks this log's entries from this index on, if there is one.
+        let mut unshared = (!needed.is_empty()).then_some(0);
+        let asked: BTreeSet<NodeId> = needed.iter().chain(self.replicas).copied().collect();
+        // This node comes first, because a read may have failed only once.
+        for node in [me].into_iter().chain(asked.into_iter().filter(|node| *node != me)) {
+            if log.wal().damaged().is_empty() {
+                break;
+            }
+            let lacks_from = self.copy_entries(log.wal(), node, others).await?;
+            if needed.contains(&node) {
+                unshared = unshared.zip(lacks_from).map(|(one, other)| one.max(other));
+            }
+        }
+        let left = log.wal().damaged();
+        if left.len() < before.len() {
+            let entries = before.len() - left.len();
+            tracing::warn!(group = %self.id, entries, "repaired damaged log entries");
+        }
+        if let Some(&index) = left.iter().find(|index| unshared.is_some_and(|from| **index >= from))
+        {
+            tracing::warn!(group = %self.id, index, "truncating a damaged entry that was never committed");
+            log.cut_after(previous(index))?;
+        }
+        Ok(())
+    }
+
+    /// Repairs what it can from one node. Returns the index from which that node certainly lacks
+    /// this log's entries.
+    async fn copy_entries(
+        &self,
+        log: &GroupLog,
+        node: NodeId,
+        others: &mut Others<'_>,
+    ) -> io::Result<Option<u64>> {
+        let (damaged, mut lacks_from) = (log.damaged(), None::<u64>);
+        let mut wanted = &damaged[..];
+        while !wanted.is_empty() {
+            let reply = others.log(node, &wanted[..wanted.len().min(WANTED_MAX)]).await;
+            let Some(reply) = reply.filter(|it| (1..=wanted.len()).contains(&it.entries.len()))
+            else {
+                return Ok(None);
+            };
+            let answered = wanted.split_off(..reply.entries.len()).unwrap_or_default();
+            let entries = answered.iter().copied().zip(reply.entries);
+            let entries: Vec<_> = entries.filter(|(_, entry)| !entry.is_empty()).collect();
+            let log = log.clone();
+            let differing = match self.deps.env.io.run(move || log.repair(&entries)).await? {
+                Ok(differing) => differing,
+                // The disk may be full. The next attempt writes them again.
+                Err(error) => {
+                    tracing::error!(group = %self.id, %error, "cannot repair log entries");
+                    return Ok(None);
+                }
+            };
+            let end = reply.last.map_or(0, |last| last.index + 1);
+            let known = differing.into_iter().chain([end]).filter(|_| !reply.is_in_doubt);
+            lacks_from = known.chain(lacks_from).min();
+        }
+        Ok(lacks_from)
+    }
+
+    /// The other replicas that may have what this one has acknowledged: the voters of its latest
+    /// membership, and the nodes that the catalog names. A sole voter needs nobody.
+    async fn must_answer(
+        &self,
+        log: &mut LogStore,
+        replica: Option<&Replica>,
+    ) -> io::Result<BTreeSet<NodeId>> {
+        let of_state = |it: &Replica| it.view(|state| state.membership.voter_ids().collect());
+        let mut voters: BTreeSet<NodeId> = replica.map(of_state).unwrap_or_default();
+        let (range, damaged) = (log.wal().range(), log.wal().damaged());
+        let mut next = range.start.max(applied_count(replica));
+        for end in damaged.into_iter().chain([range.end]) {
+            while next < end {
+                for entry in log.limited_get_log_entries(next, end).await? {
+                    if let EntryPayload::Membership(membership) = entry.payload {
+                        voters = membership.voter_ids().collect();
+                    }
+                    next += 1;
+                }
+            }
+            next = next.max(end + 1);
+        }
+        let me = self.deps.peers.me();
+        // The catalog's replicas are all addresses that this node has ever heard of.
+        if voters.is_empty() || self.id != GroupId::CATALOG && voters != [me].into() {
+            voters.extend(self.replicas);
+        }
+        voters.remove(&me);
+        Ok(voters)
+    }
+
+    /// Finds out what the lost end of the log can have had. `None` if too few replicas answer.
+    async fn clear_doubt(
+        &self,
+        log: &mut LogStore,
+        mut replica: Option<Replica>,
+        others: &mut Others<'_>,
+    ) -> Result<Option<Whole>, OpenError> {
+        let applied = |replica: Option<&Replica>| replica?.view(|state| state.applied);
+        let (voted, last) = self.end(log).await?;
+        let mut floor = last.max(applied(replica.as_ref()));
+        let mut term = voted.max(floor.map_or(0, |id| *id.leader_id));
+        let own = (term > 0).then_some(epoch::of_term(term));
+        let mut has_all = true;
+        for node in self.must_answer(log, replica.as_ref()).await? {
+            let is_usable = |term| own.is_none_or(|own| epoch::of_term(term) <= own);
+            match others.log(node, &[]).await {
+                Some(reply) if !reply.is_last_damaged && is_usable(reply.term) => {
+                    term = term.max(reply.term);
+                    floor = floor.max(reply.last.map(wire::log_id_from));
+                }
+                _ => has_all = false,
+            }
+        }
+        if !has_all {
+            // A majority without this replica knows all that counts.
+            let Some(latest) = self.fetch_from_any(Wanted::Latest, own.unwrap_or(0)).await? else {
+                return Ok(None);
+            };
+            floor = applied(Some(&*replica.insert(latest)));
+            term = term.max(floor.map_or(0, |id| *id.leader_id));
+        }
+        if let Some(probe) = &self.deps.env.probe {
+            probe.left(self.id);
+        }
+        if term > voted {
+            // It may have voted in that term, so it must grant no other vote in it.
+            let leader_id = LeaderId { term, voted_for: self.deps.peers.me() };
+            log.save_vote(&Vote { leader_id, committed: false }).await?;
+        }
+        Ok(Some(Whole { replica, floor }))
+    }
+
+    /// The term of the log's vote, and its last entry.
+    pub(super) async fn end(&self, log: &LogStore) -> io::Result<(u64, Option<LogId>)> {
+        let log = log.wal().clone();
+        let (term, last, _) = self.deps.env.io.run(move || peer_logs::end(&log)).await??;
+        Ok((term, last))
+    }
+
+    async fn damaged(
+        &self,
+        log: &LogStore,
+        losses: Vec<Loss>,
+        mut others: Others<'_>,
+    ) -> OpenError {
+        if self.closed == Closed::Unreadable {
+            return OpenError::NoState(self.id);
+        }
+        for node in self.replicas {
+            others.log(*node, &[]).await;
+        }
+        let last = self.end(log).await.ok().and_then(|(_, last)| last);
+        let last = last.map_or((0, 0), |last| (last.index, *last.leader_id));
+        OpenError::Damaged(Damage { last, losses, silent: others.silent.into_iter().collect() })
+    }
+}
+
+/// The entries between a state and the start of its log.
+pub(super) fn gap(log: &GroupLog, replica: Option<&Replica>) -> std::ops::Range<u64> {
+    applied_count(replica)..start(log)
+}
+
+/// The first index that a log can provide.
+pub(super) fn start(log: &GroupLog) -> u64 {
+    let range = Some(log.range()).filter(|range| !range.is_empty());
+    range.map_or_else(|| log.purged().map_or(0, |(last, _)| last.0 + 1), |range| range.start)
+}
+
+fn applied_count(replica: Option<&Replica>) -> u64 {
+    replica.map_or(0, |replica| *replica.applied().borrow())
+}
+
+fn previous(index: u64) -> Option<LogIndex> {
+    index.checked_sub(1).map(LogIndex)
+}
+
+/// Purges the log up to the state, if that covers damaged entries or a lost purge.
+pub(super) async fn purge_covered(
+    log: &mut LogStore,
+    replica: Option<&Replica>,
+) -> Result<(), OpenError> {
+    let Some(applied) = replica.and_then(|replica| replica.view(|state| state.applied)) else {
+        return Ok(());
+    };
+    let (damaged, start) = (log.wal().damaged(), start(log.wal()));
+    let lacks_purge = start > log.last_purged_index().map_or(0, |last| last + 1);
+    if damaged.first().is_some_and(|first| *first <= applied.index)
+        || lacks_purge && start <= applied.index + 1
+    {
+        if !damaged.contains(&applied.index) {
+            cut_contradiction(log, &applied).await?;
+        }
+        log.purge(applied).await?;
+        let next = applied.index + 1;
+        if !damaged.contains(&next)
+            && log.try_get_log_entries(next..=next).await?.iter().any(|it| it.log_id < applied)
+        {
+            log.cut_after(Some(LogIndex(applied.index)))?;
+        }
+    }
+    Ok(())
+}
