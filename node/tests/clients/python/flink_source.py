@@ -28,9 +28,11 @@ CREATE TABLE words (
     arrival TIMESTAMP_LTZ(3) METADATA FROM 'timestamp', word STRING, `shard-id` STRING METADATA,
     `sequence-number` STRING METADATA, `partition-key` STRING METADATA
 ) WITH ('connector' = 'millrace', 'stream' = 'words', 'format' = 'raw');
-CREATE TABLE events (ms BIGINT, t AS TO_TIMESTAMP_LTZ(ms, 3), WATERMARK FOR t AS t) WITH (
+CREATE TABLE events (
+    `shard-id` STRING METADATA, ms BIGINT, t AS TO_TIMESTAMP_LTZ(NULLIF(ms, 0), 3), WATERMARK FOR t AS t
+) WITH (
     'connector' = 'millrace', 'stream' = 'events', 'format' = 'csv', 'endpoints' = '{proxy}',
-    'scan.poll-interval' = '100 ms', 'scan.watermark.idle-timeout' = '200 ms');
+    'scan.poll-interval' = '100 ms', 'scan.watermark.idle-timeout' = '200 ms', 'scan.bad-records' = 'skip');
 CREATE TABLE rare WITH (
     'connector' = 'millrace', 'stream' = 'rare', 'format' = 'csv', 'scan.watermark.silence-timeout' = '1 s'
 ) LIKE events (EXCLUDING OPTIONS);
@@ -138,6 +140,13 @@ def reading_resumes_after_expiry_and_throttling():
     expect("window", "100", "2300", "4300")
 
 
+def bad_records_are_skipped():
+    """The first cannot be parsed, and the second has no event time."""
+    for data in "soon", "0", "4100":
+        put("events", data)
+    expect("window", "100", "2300", "4300", "3100")
+
+
 def a_recreated_stream_fails_the_job():
     assert "to FAILED" not in application.logs(), application.logs()
     kinesis.delete_stream(StreamName="unused")
@@ -164,6 +173,7 @@ with Runner(admin):
     start_positions_aggregates_and_metadata()
     only_a_shard_that_answers_is_idle()
     reading_resumes_after_expiry_and_throttling()
+    bad_records_are_skipped()
     expect("silent", "500")
     a_recreated_stream_fails_the_job()
     succeeded(application.stop(force=True))

@@ -21,19 +21,26 @@ import org.apache.flink.shaded.jackson2.com.fasterxml.jackson.databind.ObjectMap
 import org.apache.flink.shaded.jackson2.com.fasterxml.jackson.databind.node.ObjectNode;
 import org.slf4j.LoggerFactory;
 
-/** A thread-safe Kinesis client. It stays with one node until a call fails there. */
+/** A thread-safe client of one service. It stays with one node until a call fails there. */
 final class Client {
     static final ObjectMapper JSON = new ObjectMapper();
 
     /** A node waits up to 10 seconds for a leader before it answers. */
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Set<String> THROTTLED = Set.of("ProvisionedThroughputExceededException",
-        "LimitExceededException", "ThrottlingException", "KMSThrottlingException");
+        "LimitExceededException", "ThrottlingException", "KMSThrottlingException",
+        "RequestThrottled");
     private static final HttpClient HTTP = HttpClient.newBuilder()
         .version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(3)).build();
 
     /** Commas separate the endpoints. A null member is read from the task's environment. */
     record Settings(String endpoints, String region) implements Serializable {}
+
+    /** A service's name in signatures, its version of AWS JSON, and the prefix of its targets. */
+    record Service(String name, String json, String target) {
+        static final Service KINESIS = new Service("kinesis", "1.1", "Kinesis_20131202");
+        static final Service SQS = new Service("sqs", "1.0", "AmazonSQS");
+    }
 
     /** An error that a retry does not cure. */
     static final class Rejected extends IOException {
@@ -46,13 +53,15 @@ final class Client {
     }
 
     private final List<URI> endpoints;
+    private final Service service;
     private final Signer signer;
     private volatile int current;
 
-    Client(Settings settings) {
+    Client(Settings settings, Service service) {
+        this.service = service;
         String urls = setting(settings.endpoints, "endpoints", "MILLRACE_ENDPOINTS");
         endpoints = Arrays.stream(urls.split(",")).map(Client::endpoint).toList();
-        signer = new Signer(setting(settings.region, "region", "AWS_REGION"));
+        signer = new Signer(setting(settings.region, "region", "AWS_REGION"), service.name);
         current = ThreadLocalRandom.current().nextInt(endpoints.size());
     }
 
@@ -87,8 +96,8 @@ final class Client {
 
     private JsonNode attempt(URI node, String operation, byte[] body,
             TreeMap<String, String> headers) throws IOException, InterruptedException {
-        headers.put("content-type", "application/x-amz-json-1.1");
-        headers.put("x-amz-target", "Kinesis_20131202." + operation);
+        headers.put("content-type", "application/x-amz-json-" + service.json);
+        headers.put("x-amz-target", service.target + "." + operation);
         signer.sign(node, headers, body);
         var request = HttpRequest.newBuilder(node);
         headers.forEach(request::header);

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import org.apache.flink.api.common.functions.util.ListCollector;
 import org.apache.flink.api.common.serialization.DeserializationSchema;
 import org.apache.flink.api.connector.source.SourceReaderContext;
@@ -37,23 +36,14 @@ record RowDecoder(DeserializationSchema<RowData> format, List<String> metadata)
         format.open(new Opening(context.metricGroup(), context.getUserCodeClassLoader()));
     }
 
-    void decode(String shard, JsonNode record, Consumer<RowData> output) throws IOException {
-        var whole = new UserRecord(
-            record.path("PartitionKey").textValue(), record.required("Data").binaryValue());
-        for (UserRecord part : whole.deaggregate()) {
-            List<RowData> rows = new ArrayList<>(1);
-            try {
-                format.deserialize(part.data(), new ListCollector<>(rows));
-            } catch (IOException | RuntimeException failure) {
-                // Users see only the root cause, so that must name the record.
-                throw new IOException("cannot decode the record %s of %s: %s"
-                    .formatted(record.path("SequenceNumber").asText(), shard, failure));
-            }
-            for (RowData row : rows) {
-                output.accept(metadata.isEmpty() ? row
-                    : new JoinedRowData(row.getRowKind(), row, metadata(shard, record, part)));
-            }
+    List<RowData> decode(String shard, JsonNode record, UserRecord part) throws IOException {
+        List<RowData> rows = new ArrayList<>(1);
+        format.deserialize(part.data(), new ListCollector<>(rows));
+        if (!metadata.isEmpty()) {
+            RowData columns = metadata(shard, record, part);
+            rows.replaceAll(row -> new JoinedRowData(row.getRowKind(), row, columns));
         }
+        return rows;
     }
 
     private RowData metadata(String shard, JsonNode record, UserRecord part) {

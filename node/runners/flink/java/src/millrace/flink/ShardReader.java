@@ -48,6 +48,7 @@ final class ShardReader implements SourceReader<RowData, Shard> {
     private final ShardSource.Settings settings;
     private final SourceReaderContext context;
     private final StreamApi api;
+    private final BadRecords badRecords;
     private final TimestampAssigner<RowData> timestamps;
     private final Map<String, Reading> readings = new ConcurrentSkipListMap<>();
     private final BlockingQueue<Fetched> fetched = new ArrayBlockingQueue<>(1);
@@ -61,11 +62,13 @@ final class ShardReader implements SourceReader<RowData, Shard> {
     private Fetched current;
     private ShardEnumerator.Reply reply;
 
-    ShardReader(ShardSource source, SourceReaderContext context) {
+    ShardReader(ShardSource source, SourceReaderContext context)
+            throws IOException, InterruptedException {
         this.source = source;
         this.context = context;
         settings = source.settings();
         api = settings.connect();
+        badRecords = new BadRecords(settings, context.metricGroup().getNumRecordsInErrorsCounter());
         timestamps = source.watermarks().createTimestampAssigner(context::metricGroup);
     }
 
@@ -102,7 +105,8 @@ final class ShardReader implements SourceReader<RowData, Shard> {
     }
 
     @Override
-    public InputStatus pollNext(ReaderOutput<RowData> output) throws IOException {
+    public InputStatus pollNext(ReaderOutput<RowData> output)
+            throws IOException, InterruptedException {
         if (failure != null) {
             throw new IOException("cannot read the stream " + settings.stream(), failure);
         }
@@ -195,6 +199,7 @@ final class ShardReader implements SourceReader<RowData, Shard> {
         private final WatermarkGenerator<RowData> generator = source.watermarks()
             .createWatermarkGenerator(
                 new Generators(context.metricGroup(), SystemClock.getInstance()));
+        private final RowTime rowTime = new RowTime(generator);
         private volatile Shard shard;
         private volatile long behindMs;
         private volatile long lastPageMs = nowMs();
@@ -208,14 +213,35 @@ final class ShardReader implements SourceReader<RowData, Shard> {
         }
 
         /** Emits all rows of a record at once, so no checkpoint falls inside a KPL aggregate. */
-        void emit(JsonNode record, ReaderOutput<RowData> output) throws IOException {
-            source.decoder().decode(shard.splitId(), record, row -> {
-                long timestamp = timestamps.extractTimestamp(row, TimestampAssigner.NO_TIMESTAMP);
-                generator.onEvent(row, timestamp, this);
-                output.collect(row, timestamp);
-            });
-            shard = shard.with(record.required("SequenceNumber").asText(), shard.watermark(), null);
+        void emit(JsonNode record, ReaderOutput<RowData> output)
+                throws IOException, InterruptedException {
+            String sequence = record.required("SequenceNumber").asText();
+            var whole = new UserRecord(
+                record.path("PartitionKey").textValue(), record.required("Data").binaryValue());
+            for (UserRecord part : whole.deaggregate()) {
+                for (RowData row : rows(record, sequence, part)) {
+                    long time = timestamps.extractTimestamp(row, TimestampAssigner.NO_TIMESTAMP);
+                    generator.onEvent(row, time, this);
+                    output.collect(row, time);
+                }
+            }
+            shard = shard.with(sequence, shard.watermark(), null);
             quietMs = 0;
+        }
+
+        /** A bad record has no rows. Failures of later operators are never taken for one. */
+        private List<RowData> rows(JsonNode record, String sequence, UserRecord part)
+                throws IOException, InterruptedException {
+            try {
+                List<RowData> rows = source.decoder().decode(shard.splitId(), record, part);
+                for (RowData row : rows) {
+                    rowTime.check(row);
+                }
+                return rows;
+            } catch (IOException | RuntimeException failure) {
+                badRecords.handle(shard.splitId(), sequence, part, failure);
+                return List.of();
+            }
         }
 
         void finish(StreamApi.Page page, long horizonBefore) {

@@ -18,9 +18,9 @@ record ShardSource(Settings settings, RowDecoder decoder, WatermarkStrategy<RowD
 
     /** The options of {@link SourceFactory}. A disabled timeout is {@code Long.MAX_VALUE}. */
     record Settings(Client.Settings client, String stream, long sinceMs, long pollMs, long idleMs,
-            long silenceMs) implements Serializable {
+            long silenceMs, BadRecords.Settings badRecords) implements Serializable {
         StreamApi connect() {
-            return new StreamApi(new Client(client), stream);
+            return new StreamApi(new Client(client, Client.Service.KINESIS), stream);
         }
     }
 

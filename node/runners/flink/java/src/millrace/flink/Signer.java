@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Signs Kinesis requests with AWS Signature Version 4 and the environment's credentials. */
+/** Signs requests with AWS Signature Version 4 and the environment's credentials. */
 final class Signer {
     private static final String PROVIDER = System.getenv("AWS_CONTAINER_CREDENTIALS_FULL_URI");
     /** Providers renew credentials several minutes before they expire. */
@@ -28,10 +28,12 @@ final class Signer {
     private record Credentials(String id, String secret, String token, Instant refreshAt) {}
 
     private final String region;
+    private final String service;
     private volatile Credentials cached;
 
-    Signer(String region) {
+    Signer(String region, String service) {
         this.region = region;
+        this.service = service;
     }
 
     /** Adds the signature of a POST to `headers`. It covers all of them. */
@@ -53,7 +55,7 @@ final class Signer {
         var canonical = new StringBuilder("POST\n/\n\n");
         headers.forEach((name, value) -> canonical.append(name + ":" + value + "\n"));
         headers.remove("host");
-        String scope = time.substring(0, 8) + "/" + region + "/kinesis/aws4_request";
+        String scope = time.substring(0, 8) + "/" + region + "/" + service + "/aws4_request";
         try {
             var digest = sha256((canonical + "\n" + names + "\n" + sha256(body)).getBytes(UTF_8));
             byte[] key = ("AWS4" + credentials.secret).getBytes(UTF_8);

@@ -84,7 +84,7 @@ final class SinkOperator extends AbstractStreamOperator<Void>
      */
     @Override
     public void initializeState(StateInitializationContext context) throws Exception {
-        client = new Client(settings.client);
+        client = new Client(settings.client, Client.Service.KINESIS);
         for (var partition : context.getRawOperatorStateInputs()) {
             var state = new DataInputStream(partition.getStream());
             if (state.readInt() != STATE_VERSION) {

@@ -43,6 +43,11 @@ public final class SourceFactory implements DynamicTableSourceFactory {
         ConfigOptions.key("scan.poll-interval").durationType().defaultValue(Duration.ofMillis(500));
     private static final ConfigOption<Duration> SILENCE_TIMEOUT = ConfigOptions
         .key("scan.watermark.silence-timeout").durationType().defaultValue(Duration.ZERO);
+    private static final ConfigOption<BadRecords.Action> BAD_RECORDS =
+        ConfigOptions.key("scan.bad-records").enumType(BadRecords.Action.class)
+            .defaultValue(BadRecords.Action.FAIL);
+    private static final ConfigOption<String> QUEUE =
+        ConfigOptions.key("scan.dead-letter-queue").stringType().noDefaultValue();
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
     @Override
@@ -57,7 +62,7 @@ public final class SourceFactory implements DynamicTableSourceFactory {
 
     @Override
     public Set<ConfigOption<?>> optionalOptions() {
-        return Set.of(ENDPOINTS, REGION, START, POLL_INTERVAL, SILENCE_TIMEOUT);
+        return Set.of(ENDPOINTS, REGION, START, POLL_INTERVAL, SILENCE_TIMEOUT, BAD_RECORDS, QUEUE);
     }
 
     @Override
@@ -88,7 +93,20 @@ public final class SourceFactory implements DynamicTableSourceFactory {
         }
         var client = new Client.Settings(options.get(ENDPOINTS), options.get(REGION));
         return new ShardSource.Settings(client, options.get(STREAM),
-            sinceMs(options.get(START)), pollMs, idleMs, silenceMs);
+            sinceMs(options.get(START)), pollMs, idleMs, silenceMs, badRecords(options));
+    }
+
+    private static BadRecords.Settings badRecords(ReadableConfig options) {
+        var settings = new BadRecords.Settings(options.get(BAD_RECORDS), options.get(QUEUE));
+        if (settings.queue() != null && settings.action() != BadRecords.Action.SKIP) {
+            throw new ValidationException(
+                "'scan.dead-letter-queue' needs 'scan.bad-records' = 'skip'");
+        }
+        if (settings.queue() != null && !settings.queue().matches("[\\w-]+")) {
+            throw new ValidationException(
+                "'scan.dead-letter-queue' must be the name of a standard queue");
+        }
+        return settings;
     }
 
     private static long timeoutMs(Duration timeout) {
