@@ -84,8 +84,11 @@ pub struct Assignment {
 pub enum Goal {
     /// It runs. After a crash it resumes from its own latest checkpoint.
     Run,
-    /// It ends with the snapshot of this id. If the snapshot fails, it keeps running.
+    /// It ends with the snapshot of this id. If the job is failing, its latest checkpoint becomes
+    /// that snapshot. If the snapshot of a healthy job fails, it keeps running.
     Stop(String),
+    /// It ends at once, and its latest checkpoint is kept: see [`Report::kept`].
+    Interrupt,
     /// It ends at once.
     Cancel,
     /// It ends at once, and all files of the application are removed.
@@ -164,6 +167,11 @@ pub struct Report {
     pub phase: Phase,
     /// Whether it has ever completed a checkpoint, and so may have committed output.
     pub checkpointed: bool,
+    /// Whether the job keeps restarting, or has been down for minutes.
+    #[serde(default)]
+    pub is_failing: bool,
+    /// After [`Goal::Interrupt`], the path of its latest checkpoint. It now counts as a snapshot.
+    pub kept: Option<String>,
     /// The cause of its latest failure, in up to 2,000 bytes.
     pub error: Option<String>,
     /// For each requested snapshot that has ended: its path, or why it failed.

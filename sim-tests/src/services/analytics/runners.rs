@@ -120,6 +120,10 @@ fn step(report: &mut Report, assignment: &Assignment, rng: &mut Rng) {
         Goal::Delete => Phase::Deleted,
         _ if !is_active(report) => report.phase,
         Goal::Cancel => Phase::Stopped,
+        Goal::Interrupt => {
+            report.kept = report.checkpointed.then(|| format!("runs/{}", report.run));
+            Phase::Stopped
+        }
         Goal::Stop(id) if take(report, id) => Phase::Stopped,
         _ if !report.checkpointed && rng.percent(15) => Phase::Failed,
         _ => {

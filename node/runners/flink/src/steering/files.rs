@@ -9,6 +9,9 @@
 //! ```
 //!
 //! An attempt is one start of Flink. Its files are newer than those of all earlier attempts.
+//!
+//! A file `kept` beside `_metadata` marks the state of a run that ended without a finished stop.
+//! It serves as a snapshot. It stays in place, because a checkpoint names its files by their URLs.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -19,6 +22,7 @@ use crate::storage::Storage;
 
 /// Flink writes this file last, and atomically.
 const METADATA: &str = "/_metadata";
+const KEPT: &str = "kept";
 
 /// The files of one run, and the snapshots of its application.
 pub(super) struct Files {
@@ -108,6 +112,15 @@ impl Files {
         self.storage.mark(format!("{}/stop-{snapshot}", self.directory())).await
     }
 
+    /// Turns the path of [`Progress::Resume`] into a snapshot.
+    pub(super) async fn keep(&self, path: &str) -> anyhow::Result<()> {
+        self.storage.mark(format!("{path}/{KEPT}")).await
+    }
+
+    pub(super) async fn is_kept(&self, path: &str) -> anyhow::Result<bool> {
+        Ok(self.storage.list(path.to_owned()).await?.iter().any(|file| file == KEPT))
+    }
+
     /// The URL that the latest attempt writes a snapshot to.
     pub(super) fn snapshot_target(&self, id: &str) -> anyhow::Result<String> {
         Ok(self.url(&format!("{}/{}", self.snapshot_directory(id)?, self.attempt)))
@@ -132,18 +145,25 @@ impl Files {
 
     /// Removes the snapshot with this path, and any failed attempts at it.
     pub(super) async fn discard(&self, path: &str) -> anyhow::Result<()> {
+        let runs = format!("{}/runs/", self.application);
+        if let Some((run, _)) = path.strip_prefix(&runs).and_then(numbered) {
+            return self.storage.remove(format!("{runs}{run}")).await;
+        }
         let id = path.split('/').nth(2).unwrap_or_default();
         self.storage.remove(self.snapshot_directory(id)?).await
     }
 
-    /// Removes earlier runs and attempts. An attempt's checkpoints share no files with them.
+    /// Removes earlier attempts, and earlier runs without a kept checkpoint. An attempt's
+    /// checkpoints share no files with them.
     pub(super) async fn prune(&self) -> anyhow::Result<()> {
         let runs = format!("{}/runs", self.application);
         let files = self.storage.list(runs.clone()).await?;
+        let markers = files.iter().filter(|file| file.rsplit('/').next() == Some(KEPT));
+        let kept = BTreeSet::from_iter(markers.filter_map(|file| Some(numbered(file)?.0)));
         let old = BTreeSet::from_iter(files.iter().filter_map(|file| {
             let (run, file) = numbered(file)?;
             if run < self.number {
-                return Some(format!("{runs}/{run}"));
+                return (!kept.contains(&run)).then(|| format!("{runs}/{run}"));
             }
             let (attempt, _) = numbered(file)?;
             (run == self.number && attempt < self.attempt)

@@ -14,23 +14,26 @@ use tokio::sync::watch;
 use tokio::time::{Instant, sleep, timeout};
 
 use self::files::{Files, Progress};
+use self::health::{FAILURES_MAX, Health, RECOVERY};
 use self::rest::{Job, Rest, Savepoint};
 use crate::platform::{Deployment, Launch, Platform, Status};
 use crate::storage::Storage;
 
 pub(crate) mod files;
+mod health;
 mod rest;
 
 const STEP: Duration = Duration::from_secs(1);
 const METRICS_INTERVAL: Duration = Duration::from_secs(5);
 const RESTARTS: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(60));
-/// A run without a checkpoint is given up after this many failures, or after the timeout.
-const FAILURES_MAX: u32 = 3;
+/// A run without a checkpoint is given up after [`FAILURES_MAX`] failures, or after this time.
 const START_TIMEOUT: Duration = Duration::from_secs(15 * 60);
 /// A Flink that has stopped answering is replaced after this time.
 const SILENCE_MAX: Duration = Duration::from_secs(3 * 60);
 /// How long a snapshot waits for the job to run. Once it has begun, Flink's own timeout applies.
 const SNAPSHOT_WAIT: Duration = Duration::from_secs(5 * 60);
+/// Flink can report a failed snapshot this long before the job's failure that caused it.
+const FAILURE_DELAY: Duration = Duration::from_secs(5);
 const ERROR_BYTES_MAX: usize = 2000;
 
 /// What all runs of a runner share.
@@ -51,6 +54,7 @@ struct Steering {
     report: Report,
     began: Instant,
     attempt: Attempt,
+    health: Health,
     /// The number of starts since the last checkpoint.
     starts: u32,
     /// The restarts that the current Flink does not know of.
@@ -83,6 +87,7 @@ pub(crate) async fn steer(
         if let Err(error) = steering.step(&assignment).await.and(discarded) {
             steering.note(format!("{error:#}"));
         }
+        steering.report_health();
         steering.expire_snapshots(&assignment);
         let Report { phase, error, .. } = &steering.report;
         let before = reporter.send_replace(steering.report.clone());
@@ -117,6 +122,7 @@ impl Steering {
             report: Report { run: run.number, ..Report::default() },
             began: Instant::now(),
             attempt: Attempt::new(),
+            health: Health::new(),
             starts: 0,
             earlier_restarts: 0.0,
             waiting: BTreeMap::new(),
@@ -124,16 +130,15 @@ impl Steering {
     }
 
     async fn step(&mut self, assignment: &Assignment) -> anyhow::Result<()> {
-        match assignment.goal {
+        match &assignment.goal {
             Goal::Delete if self.report.phase != Phase::Deleted => return self.delete().await,
             _ if self.has_ended() => return Ok(()),
-            Goal::Cancel => {
-                // A force stop must end even if the storage cannot be read.
-                if self.halt().await.is_err() {
-                    self.deployment.stop().await?;
-                }
-                self.report.phase = Phase::Stopped;
-                return Ok(());
+            Goal::Cancel | Goal::Interrupt => return self.cancel(&assignment.goal).await,
+            // Once a failed snapshot is reported, the cluster expects the run to go on.
+            Goal::Stop(id)
+                if self.health.is_failing() && !self.report.snapshots.contains_key(id) =>
+            {
+                return self.stop_at_checkpoint(id).await;
             }
             _ => self.report.phase = Phase::Starting,
         }
@@ -207,6 +212,38 @@ impl Steering {
         Ok(None)
     }
 
+    /// Halts, and turns the latest checkpoint into a snapshot. Returns its path.
+    async fn halt_and_keep(&mut self) -> anyhow::Result<Option<String>> {
+        let checkpoint = self.halt().await?;
+        if let Some(path) = &checkpoint {
+            self.files.keep(path).await?;
+        }
+        Ok(checkpoint)
+    }
+
+    /// Stops a job that cannot take a snapshot. Its next restart would use the same checkpoint.
+    async fn stop_at_checkpoint(&mut self, id: &str) -> anyhow::Result<()> {
+        if let Some(path) = self.halt_and_keep().await? {
+            self.report.snapshots.insert(id.to_owned(), Ok(path));
+            self.report.phase = Phase::Stopped;
+        } else if !self.has_ended() {
+            self.report.phase = Phase::Failed;
+        }
+        Ok(())
+    }
+
+    /// A force stop must end even if the storage cannot be used.
+    async fn cancel(&mut self, goal: &Goal) -> anyhow::Result<()> {
+        self.deployment.stop().await?;
+        let kept = match goal {
+            Goal::Interrupt => self.halt_and_keep().await,
+            _ => self.halt().await.map(|_| None),
+        };
+        self.report.phase = Phase::Stopped;
+        self.report.kept = kept?;
+        Ok(())
+    }
+
     /// A checkpoint may have committed output. So a run that turns out to have one is resumed.
     async fn give_up(&mut self) -> anyhow::Result<()> {
         self.halt().await?;
@@ -238,6 +275,7 @@ impl Steering {
             let restarts = self.report.metrics.entry("numRestarts".to_owned()).or_default();
             *restarts += 1.0;
             self.earlier_restarts = *restarts;
+            self.health.note_failure();
         }
         (self.starts, self.attempt) = (self.starts + 1, Attempt::new());
         anyhow::ensure!(
@@ -250,13 +288,14 @@ impl Steering {
         );
         self.files.begin_attempt().await?;
         let restore = checkpoint.as_ref().or(assignment.run.restore.as_ref());
+        // Our sink skips the last commit of a finished stop, and repeats that of any other.
+        let mut stop_finished = checkpoint.is_none();
         if let Some(path) = restore {
             self.site.storage.prepare_restore(path.clone()).await?;
+            stop_finished &= !self.files.is_kept(path).await?;
         }
         let mut launch = self.launch(restore);
-        // Our sink skips the last commit of a finished stop, and repeats that of any other.
-        let stop_finished = checkpoint.is_none().to_string();
-        launch.options.insert("millrace.stop-finished".to_owned(), stop_finished);
+        launch.options.insert("millrace.stop-finished".to_owned(), stop_finished.to_string());
         self.deployment.start(launch).await
     }
 
@@ -293,11 +332,14 @@ impl Steering {
             }
             // Failed tasks are restarted without end, so Flink found this one unrecoverable.
             "FAILED" | "CANCELED" => {
-                let cause = rest.failures(1).await.unwrap_or_default().pop();
+                let cause = rest.failures(1).await.unwrap_or_default().pop().map(|it| it.cause);
                 self.note(cause.unwrap_or_else(|| format!("the job is {}", job.state())));
                 return self.give_up().await;
             }
-            _ if job.is_running() => self.report.phase = Phase::Running,
+            _ if job.is_running() => {
+                self.report.phase = Phase::Running;
+                self.health.note_running();
+            }
             _ => {}
         }
         for id in requested(assignment) {
@@ -308,19 +350,29 @@ impl Steering {
         if self.has_ended() {
             return Ok(());
         }
-        if !self.attempt.has_checkpoint && rest.ensure_checkpoint(job).await? {
+        if !self.attempt.has_checkpoint && rest.ensure_checkpoint(job, 0).await? {
             self.files.mark_checkpointed().await?;
-            (self.report.checkpointed, self.report.error) = (true, None);
+            self.report.checkpointed = true;
+            self.report.error.take_if(|_| !self.health.has_failed());
             (self.attempt.has_checkpoint, self.starts) = (true, 0);
             self.files.prune().await?;
         }
         let is_due = self.attempt.measured.is_none_or(|at| at.elapsed() >= METRICS_INTERVAL);
-        if is_due || !self.report.checkpointed {
+        if is_due || !self.report.checkpointed || assignment.goal != Goal::Run {
             let failures = rest.failures(FAILURES_MAX).await?;
-            self.report.error = failures.first().cloned().or(self.report.error.take());
+            self.health.note_history(&failures);
+            let newest = failures.first().map(|it| it.cause.clone());
+            self.report.error = newest.or(self.report.error.take());
             if failures.len() >= FAILURES_MAX as usize && !self.report.checkpointed {
                 return self.give_up().await;
             }
+        }
+        if self.health.has_failed()
+            && let Some(since_ms) = job.steady_since_ms(RECOVERY)
+            && rest.ensure_checkpoint(job, since_ms).await?
+        {
+            self.health.note_recovery();
+            self.report.error = None;
         }
         if is_due {
             if let Ok(Ok(mut metrics)) = timeout(METRICS_INTERVAL, rest.metrics(job)).await {
@@ -342,6 +394,7 @@ impl Steering {
         let is_stop = matches!(&assignment.goal, Goal::Stop(stop) if stop == id);
         let target = self.files.snapshot_target(id)?;
         let others_ended = assignment.take.iter().all(|id| self.report.snapshots.contains_key(id));
+        let is_fresh = self.waiting.get(id).is_some_and(|at| at.elapsed() < FAILURE_DELAY);
         let outcome = match (rest.savepoint(id).await?, self.files.snapshot(id).await?) {
             // The sinks of a stopping job still commit after the snapshot is written.
             (Savepoint::InProgress, _) => None,
@@ -349,6 +402,10 @@ impl Steering {
             (Savepoint::Done, Some(_)) if is_stop => return Ok(()),
             (_, Some(_)) if is_stop => return self.halt().await.map(drop),
             (_, Some(path)) => Some(Ok(path)),
+            (Savepoint::Failed(_), None) if is_stop && self.health.has_failed() => {
+                return self.stop_at_checkpoint(id).await;
+            }
+            (Savepoint::Failed(_), None) if is_stop && is_fresh => return Ok(()),
             (Savepoint::Failed(reason), None) => Some(Err(reason)),
             (Savepoint::Done, None) => Some(Err("the snapshot is not in the storage".to_owned())),
             _ if !job.is_running() => return Ok(()),
@@ -364,15 +421,24 @@ impl Steering {
         Ok(())
     }
 
+    fn report_health(&mut self) {
+        self.report.is_failing = self.health.is_failing() && !self.has_ended();
+        if self.report.is_failing {
+            // A source that has just restarted claims to have no lag.
+            self.report.metrics.remove("millisBehindLatest");
+        }
+    }
+
     /// Fails the snapshots that cannot begin, and forgets those that the cluster has recorded.
     fn expire_snapshots(&mut self, assignment: &Assignment) {
         let has_ended = self.has_ended();
         let is_requested = |id: &String| requested(assignment).any(|it| it == id);
         self.waiting.retain(|id, _| is_requested(id));
         self.report.snapshots.retain(|id, _| has_ended || is_requested(id));
+        let is_down = self.report.is_failing && self.report.phase != Phase::Running;
         for id in requested(assignment).filter(|_| !has_ended) {
-            if self.waiting.entry(id.clone()).or_insert_with(Instant::now).elapsed() > SNAPSHOT_WAIT
-            {
+            let waited = self.waiting.entry(id.clone()).or_insert_with(Instant::now).elapsed();
+            if waited > SNAPSHOT_WAIT || (is_down && assignment.take.contains(id)) {
                 let reason = self.report.error.as_deref().unwrap_or("the job is not running");
                 self.report.snapshots.entry(id.clone()).or_insert(Err(reason.to_owned()));
             }

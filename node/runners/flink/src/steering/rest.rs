@@ -25,6 +25,14 @@ pub(super) struct Rest {
 /// The description of a job.
 pub(super) struct Job(Value);
 
+/// A failure that restarted or ended the job.
+pub(super) struct Failure {
+    /// By Flink's clock.
+    pub(super) time_ms: u64,
+    /// The root cause.
+    pub(super) cause: String,
+}
+
 /// Flink's view of a snapshot. Only the storage proves that it is complete.
 pub(super) enum Savepoint {
     Unknown,
@@ -38,20 +46,26 @@ impl Rest {
         Ok(Job(self.get("").await?))
     }
 
-    /// The root causes of the latest failures, the newest first.
-    pub(super) async fn failures(&self, most: u32) -> anyhow::Result<Vec<String>> {
+    /// The latest failures, the newest first.
+    pub(super) async fn failures(&self, most: u32) -> anyhow::Result<Vec<Failure>> {
         let answer = self.get(&format!("/exceptions?maxExceptions={most}")).await?;
         let entries = items(&answer["exceptionHistory"]["entries"]);
-        Ok(entries.map(|entry| cause(text(&entry["stacktrace"]))).collect())
+        let failure = |entry: &Value| Failure {
+            time_ms: number(&entry["timestamp"]),
+            cause: cause(text(&entry["stacktrace"])),
+        };
+        Ok(entries.map(failure).collect())
     }
 
-    /// Whether this Flink has completed a checkpoint. If not, this starts one.
-    pub(super) async fn ensure_checkpoint(&self, job: &Job) -> anyhow::Result<bool> {
+    /// Whether this Flink has completed a checkpoint that began at `since_ms` or later, by its own
+    /// clock. If not, this starts one.
+    pub(super) async fn ensure_checkpoint(&self, job: &Job, since_ms: u64) -> anyhow::Result<bool> {
         let answer = self.get("/checkpoints").await?;
         let latest = &answer["latest"];
         // Flink may list what it restored as completed.
-        let is_own =
-            answer["counts"]["completed"] != 0 && latest["completed"]["is_savepoint"] == false;
+        let is_own = answer["counts"]["completed"] != 0
+            && latest["completed"]["is_savepoint"] == false
+            && number(&latest["completed"]["trigger_timestamp"]) >= since_ms;
         if !is_own && job.is_running() && answer["counts"]["in_progress"] == 0 {
             self.post("/checkpoints", json!({})).await?;
         }
@@ -165,6 +179,14 @@ impl Job {
         self.state() == "RUNNING" && items(&self.0["vertices"]).all(is_up)
     }
 
+    /// When its youngest task started, by Flink's clock, if all have run for at least `period`.
+    pub(super) fn steady_since_ms(&self, period: Duration) -> Option<u64> {
+        let starts = items(&self.0["vertices"]).map(|vertex| number(&vertex["start-time"]));
+        let since_ms = starts.max()?;
+        let age = Duration::from_millis(number(&self.0["now"]).saturating_sub(since_ms));
+        (self.is_running() && age >= period).then_some(since_ms)
+    }
+
     /// The streams that our connector names in the plan, in brackets after `label`.
     pub(super) fn streams(&self, label: &str) -> Vec<String> {
         let plan = format!("{}{}", self.0["plan"], self.0["vertices"]);
@@ -184,6 +206,7 @@ fn total_of(id: &str) -> Option<(&'static str, &'static str)> {
     match name {
         "millisBehindLatest" => Some(("millisBehindLatest", "max")),
         "numLateRecordsDropped" => Some(("numLateRecordsDropped", "sum")),
+        "numRecordsInErrors" => Some(("numRecordsInErrors", "sum")),
         "numRecordsOut" if operator.starts_with("Source_") => Some(("numRecordsIn", "sum")),
         "numRecordsIn" if is_sink => Some(("numRecordsOut", "sum")),
         _ => None,
@@ -192,6 +215,10 @@ fn total_of(id: &str) -> Option<(&'static str, &'static str)> {
 
 fn items(value: &Value) -> std::slice::Iter<'_, Value> {
     value.as_array().map(|items| items.iter()).unwrap_or_default()
+}
+
+fn number(value: &Value) -> u64 {
+    value.as_u64().unwrap_or_default()
 }
 
 fn text(value: &Value) -> &str {

@@ -23,19 +23,23 @@ impl Application {
         ensure(inputs.is_none_or(Vec::is_empty), SQL_DISCONTINUED)?;
         let life = &mut self.lifecycle;
         life.restore = Restore::Latest;
-        let restore = match life.configure(
+        let next = life.configure(
             options.and_then(|all| all.application_restore_configuration.as_ref()),
             options.and_then(|all| all.flink_run_configuration.as_ref()),
-        )? {
-            NextRun::Continue => life.latest_snapshot(),
-            NextRun::From(path) => path,
-        };
+        )?;
         life.storage = life.required_storage().cloned();
         // A runner that only removes files may lack the runtime, or the room.
         life.lease.take_if(|_| life.run.is_none());
         life.begin("StartApplication", None, now_ms);
         life.status = Starting;
-        self.launch(restore, now_ms);
+        match next {
+            // A force stop gave up waiting for this run, whose checkpoint is still to be reported.
+            NextRun::Continue if life.goal() == Some(&Goal::Interrupt) => {
+                life.next = Some(NextRun::Continue);
+            }
+            NextRun::Continue => self.launch(self.lifecycle.latest_snapshot(), now_ms),
+            NextRun::From(path) => self.launch(path, now_ms),
+        }
         Ok(())
     }
 
@@ -49,11 +53,12 @@ impl Application {
     }
 
     pub(crate) fn force_stop(&mut self, now_ms: u64) -> Result<()> {
+        let goal = if self.current().snapshots_enabled { Goal::Interrupt } else { Goal::Cancel };
         let life = &mut self.lifecycle;
         life.require(&[Starting, Running, Stopping, Updating, RollingBack], "stopped")?;
         life.begin("StopApplication", None, now_ms);
         life.settle(ForceStopping);
-        life.set_goal(Goal::Cancel);
+        life.set_goal(goal);
         // No runner has heard of the run.
         if life.storage.is_none() {
             life.run = None;
@@ -74,7 +79,7 @@ impl Application {
         };
         let to = life.proven[usize::from(life.status == Running)];
         let to = to.ok_or_else(|| lacks("previous running version"))?;
-        if life.run.as_ref().is_some_and(|run| matches!(run.goal, Goal::Stop(_))) {
+        if matches!(life.goal(), Some(Goal::Stop(_))) {
             // The update's own snapshot is under way, and will be the latest.
             self.begin_rollback("RollbackApplication", to, now_ms);
             self.lifecycle.next = Some(NextRun::Continue);

@@ -143,13 +143,17 @@ impl Lifecycle {
 
     /// Whether its runner must be able to start Flink, rather than only clean up.
     pub(crate) fn needs_flink(&self) -> bool {
-        self.next.is_some() || self.run.as_ref().is_some_and(|run| run.goal != Goal::Cancel)
+        self.next.is_some() || matches!(self.goal(), Some(Goal::Run | Goal::Stop(_)))
     }
 
     /// The storage that its next runner must have.
     pub(crate) fn required_storage(&self) -> Option<&String> {
         let has_state = self.needs_runner() || self.latest_snapshot().is_some();
         self.storage.as_ref().filter(|_| has_state)
+    }
+
+    fn goal(&self) -> Option<&Goal> {
+        self.run.as_ref().map(|run| &run.goal)
     }
 
     fn set_goal(&mut self, goal: Goal) {

@@ -33,7 +33,7 @@ impl Application {
                     self.stop_failed(run.version, &cause, now_ms);
                 }
             }
-            Goal::Cancel | Goal::Delete => {}
+            Goal::Interrupt | Goal::Cancel | Goal::Delete => {}
         }
     }
 
@@ -69,6 +69,7 @@ impl Application {
     }
 
     fn run_ended(&mut self, run: ActiveRun, report: &Report, now_ms: u64) {
+        self.note_kept_checkpoint(report, now_ms);
         let (may_roll_back, life) = (self.current().rollback_enabled, &mut self.lifecycle);
         life.run = None;
         life.fail_pending_snapshots();
@@ -76,6 +77,7 @@ impl Application {
         let cause = cause.unwrap_or_else(|| "The job ended without a snapshot.".to_owned());
         let state = match &run.goal {
             Goal::Cancel | Goal::Delete => Ok(None),
+            Goal::Interrupt => Ok(life.latest_snapshot()),
             // It has read all its input, and another run would repeat its output.
             _ if report.phase == Phase::Finished => {
                 life.next = None;

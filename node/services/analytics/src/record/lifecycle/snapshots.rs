@@ -70,10 +70,28 @@ impl Application {
         if !self.current().snapshots_enabled {
             return self.lifecycle.set_goal(Goal::Cancel);
         }
+        let id = self.add_automatic_snapshot(reason, None, now_ms);
+        self.lifecycle.set_goal(Goal::Stop(id));
+    }
+
+    /// Lists the checkpoint that a force stop has kept, so that the next start repeats no output.
+    pub(super) fn note_kept_checkpoint(&mut self, report: &Report, now_ms: u64) {
+        if let Some(path) = report.kept.clone().filter(|path| path.len() <= PATH_BYTES_MAX) {
+            self.add_automatic_snapshot("FORCESTOP", Some(path), now_ms);
+        }
+    }
+
+    /// Returns its id. Without a path, it has yet to be taken.
+    fn add_automatic_snapshot(
+        &mut self,
+        reason: &str,
+        path: Option<String>,
+        now_ms: u64,
+    ) -> String {
         let mut snapshot =
             self.new_snapshot(&format!("{reason}-{}-{now_ms}", self.key.name), now_ms);
-        snapshot.is_automatic = true;
-        let life = &mut self.lifecycle;
+        (snapshot.is_automatic, snapshot.has_ended, snapshot.path) = (true, path.is_some(), path);
+        let (id, life) = (snapshot.id(), &mut self.lifecycle);
         let automatic = life.snapshots.iter().filter(|one| one.is_automatic);
         // Failed ones go first, so that a series of failures cannot displace the last good state.
         if automatic.clone().count() >= AUTOMATIC_MAX
@@ -81,8 +99,8 @@ impl Application {
         {
             life.remove_snapshot(oldest.number);
         }
-        life.set_goal(Goal::Stop(snapshot.id()));
         life.snapshots.push(snapshot);
+        id
     }
 
     fn new_snapshot(&mut self, name: &str, now_ms: u64) -> Snapshot {

@@ -168,13 +168,16 @@ fn a_start_after_an_abandoned_force_stop_first_ends_the_old_run() {
     let mut app = running();
     app.force_stop(0).unwrap();
     app.lifecycle.abandon(0);
-    app.is("READY v1, Cancel v1 from nothing, Stop SUCCESSFUL");
+    app.is("READY v1, Interrupt v1 from nothing, Stop SUCCESSFUL");
     app.start(None, 0).unwrap();
     app.checkpoints(Running);
-    app.is("STARTING v1, Cancel v1 from nothing, Stop SUCCESSFUL, Start IN_PROGRESS");
+    app.is("STARTING v1, Interrupt v1 from nothing, Stop SUCCESSFUL, Start IN_PROGRESS");
     assert!(app.lifecycle.storage.is_some());
-    app.hears(Stopped);
-    app.is("STARTING v1, Run v1 from nothing, Stop SUCCESSFUL, Start IN_PROGRESS");
+    for (kept, state) in [(None, "nothing"), (Some("checkpoint"), "checkpoint")] {
+        let mut app = app.clone();
+        app.hears_with(Stopped, |report| report.kept = kept.map(Into::into));
+        app.is(&format!("STARTING v1, Run v1 from {state}, Stop SUCCESSFUL, Start IN_PROGRESS"));
+    }
 }
 
 #[test]
