@@ -592,6 +592,20 @@ tests:
           - labels: ALERTS{alertname="MillraceDeliveryStreamStuck", alertstate="firing", stream="stuck", severity="warning"}
             value: 1
 
+  - name: a Flink application that keeps failing, and one that recovers
+    interval: 1m
+    input_series:
+      - series: millrace_flink_application_failing{instance="one", application="broken"}
+        values: 1x15
+      - series: millrace_flink_application_failing{instance="one", application="brief"}
+        values: 0x7 1 1 1 0x4
+    promql_expr_test:
+      - expr: ALERTS{alertname="MillraceFlinkApplicationFails", alertstate="firing"}
+        eval_time: 10m
+        exp_samples:
+          - labels: ALERTS{alertname="MillraceFlinkApplicationFails", alertstate="firing", application="broken", severity="warning"}
+            value: 1
+
   - name: a scaling back end that keeps failing, and one that recovers
     interval: 1m
     input_series:

@@ -480,6 +480,15 @@ groups:
           summary: "the delivery stream {{ $labels.stream }} has held a record for {{ $value | humanizeDuration }}"
           description: The longest buffering interval is 15 minutes, so deliveries are failing or falling behind. Records are dropped after 24 hours, and their backlog fills the disks until then.
           runbook: "`millrace firehose show STREAM` has the last error. Check that the store or endpoint is reachable, that the bucket and the Glue table exist, and that the stream's role may use them. Delivery resumes automatically."
+      - alert: MillraceFlinkApplicationFails
+        expr: max by (job, account, region, application) (millrace_flink_application_failing) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "the Flink application {{ $labels.application }} keeps failing"
+          description: Its job keeps restarting or is down, although its status may be RUNNING. Its input expires unread if this outlasts the stream's retention.
+          runbook: "`millrace analytics show APPLICATION` has the error. For a bad record, set `'scan.bad-records' = 'skip'` on the table. `millrace analytics update` continues from the last checkpoint."
       - alert: MillraceScalingFails
         expr: max by (job, account, region, scaling_group) (millrace_scaling_failing) > 0
         for: 5m

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use anyhow::bail;
+use api_admin::{Kind, Overview, OverviewInput, Resource};
 use clap::{Arg, Args, Subcommand};
 use node_client::api::ANALYTICS;
 use node_client::progress::Progress;
@@ -13,6 +14,7 @@ use serde_json::{Value, json};
 use crate::access::{Shared, items};
 use crate::logs::{Logs, printable};
 use crate::manage::{Create, Delete};
+use crate::map::explain;
 use crate::print::{self, section, table};
 
 mod settings;
@@ -31,7 +33,7 @@ const MISMATCH_ADVICE: &str = "the snapshot does not fit this code; to run it wi
 /// The subcommands of `analytics`.
 #[derive(Subcommand, Debug)]
 pub enum Analytics {
-    /// List the applications.
+    /// List the applications, with the errors of those that fail.
     List,
     /// Show an application's status, dashboard, and recent operations and snapshots.
     Show {
@@ -78,12 +80,12 @@ pub enum Analytics {
         #[arg(long)]
         role: Option<String>,
     },
-    /// Take a snapshot, and stop an application.
+    /// Take a snapshot, and stop an application. A failing one keeps its last checkpoint instead.
     Stop {
         /// The application.
         #[command(flatten)]
         operation: Operation,
-        /// Take no snapshot. The next start repeats all work since the latest one.
+        /// Stop at once. The next start continues from the last checkpoint.
         #[arg(long)]
         force: bool,
     },
@@ -204,17 +206,44 @@ impl Operation {
 }
 
 async fn list(client: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
-    let all = client
+    let mut all = client
         .list(ANALYTICS, "ListApplications", "ApplicationSummaries", ["NextToken"; 2])
         .await?;
-    let members =
-        ["ApplicationName", "ApplicationStatus", "ApplicationVersionId", "RuntimeEnvironment"];
+    let resources = on_map(client).await;
+    let trouble = Vec::from_iter(all.iter_mut().flat_map(|one| add_health(one, &resources)));
+    let members = [
+        "ApplicationName",
+        "ApplicationStatus",
+        "ApplicationVersionId",
+        "RuntimeEnvironment",
+        "Health",
+    ];
     let rows = all.iter().map(|one| cells(one, members));
-    shared.print(
-        &json!({ "ApplicationSummaries": all }),
-        table(["NAME", "STATUS", "VERSION", "RUNTIME"], rows),
-    );
+    let lines = table(["NAME", "STATUS", "VERSION", "RUNTIME", "HEALTH"], rows);
+    shared.print(&json!({ "ApplicationSummaries": all }), lines.into_iter().chain(trouble));
     Ok(())
+}
+
+/// AWS's API calls a failing job `RUNNING`. The map knows better, if the caller may see it.
+async fn on_map(client: &mut Connection) -> Vec<Resource> {
+    let input = OverviewInput { kinds: Some(vec![Kind::Application]) };
+    let overview = client.admin::<Overview>("GetOverview", &input).await;
+    overview.map(|all| all.resources).unwrap_or_default()
+}
+
+/// Adds `Health` and `Trouble` to an application. Returns the lines that explain its trouble.
+fn add_health(application: &mut Value, resources: &[Resource]) -> Vec<String> {
+    let name = text(&application["ApplicationName"]);
+    let Some(resource) = resources.iter().find(|one| one.name == name) else {
+        return Vec::new();
+    };
+    application["Health"] = json!(resource.detail);
+    let Some(trouble) = &resource.trouble else {
+        return Vec::new();
+    };
+    application["Trouble"] = json!(trouble);
+    let explained = explain(&resource.name, trouble).join("\n");
+    format!("\n{explained}").lines().map(str::to_owned).collect()
 }
 
 async fn show(client: &mut Connection, shared: &Shared, name: &str) -> anyhow::Result<()> {
@@ -235,7 +264,12 @@ async fn show(client: &mut Connection, shared: &Shared, name: &str) -> anyhow::R
     if let Some(failed) = failed {
         found["LastFailure"] = details(client, name, failed).await.unwrap_or_default();
     }
-    shared.print(&found, summary(&found));
+    let mut trouble = add_health(&mut found, &on_map(client).await);
+    // The summary already ends with the error of a failed operation.
+    if found["Trouble"]["Summary"].as_str() == cause(&found["LastFailure"]) {
+        trouble.clear();
+    }
+    shared.print(&found, summary(&found).into_iter().chain(trouble));
     Ok(())
 }
 
@@ -248,6 +282,7 @@ fn summary(found: &Value) -> Vec<String> {
     let interval = json!(interval.map(|ms| format!("every {} s", ms / 1e3)));
     let facts = [
         ("status", &found["ApplicationStatus"]),
+        ("health", &found["Health"]),
         ("version", &found["ApplicationVersionId"]),
         ("runtime", &found["RuntimeEnvironment"]),
         ("role", &found["ServiceExecutionRole"]),

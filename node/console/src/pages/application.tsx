@@ -65,6 +65,8 @@ export function Application({ name }: { name: string }) {
   const application = useOutput("DescribeApplication", name);
   const arn = application.data?.ApplicationDetail.ApplicationARN ?? "";
   const resource = useResource(arn);
+  // AWS's status stays RUNNING while the job keeps restarting.
+  const isFailing = resource?.Trouble?.Severity === "critical";
   const actions = (
     <>
       <a class="button" href={href("map", "", { focus: arn })}>
@@ -91,7 +93,7 @@ export function Application({ name }: { name: string }) {
             <Facts
               large
               of={{
-                Status: plain(detail.ApplicationStatus),
+                Status: isFailing ? "failing" : plain(detail.ApplicationStatus),
                 Version: detail.ApplicationVersionId,
                 Runtime: detail.RuntimeEnvironment,
               }}

@@ -16,6 +16,10 @@ node_core::declare_metrics! {
         "Flink runners that send heartbeats. Take the maximum over nodes.";
     UP: Gauge One ["account", "region", "application"] "millrace_flink_application_up"
         "1 if all tasks of a started application run, and otherwise 0.";
+    FAILING: Gauge One ["account", "region", "application"] "millrace_flink_application_failing"
+        "1 if an application's job keeps restarting or has been down for minutes, and otherwise 0.";
+    BAD: Counter One ["account", "region", "application"] "millrace_flink_bad_records_total"
+        "Records that an application's sources could not read, and skipped.";
     LAG: Gauge Seconds ["account", "region", "application"] "millrace_flink_lag_seconds"
         "How far an application's slowest source is behind its stream.";
     RESTARTS: Counter One ["account", "region", "application"] "millrace_flink_restarts_total"
@@ -30,6 +34,7 @@ static ANALYTICS: Namespace = Namespace { name: "AWS/KinesisAnalytics", dimensio
 
 pub(crate) const LAG_NAME: &str = "millisBehindLatest";
 pub(crate) const RESTARTS_NAME: &str = "numRestarts";
+pub(crate) const BAD_NAME: &str = "numRecordsInErrors";
 const CHECKPOINT_NAME: &str = "lastCheckpointDuration";
 const FAILED_NAME: &str = "numberOfFailedCheckpoints";
 
@@ -39,6 +44,7 @@ const PUBLISHED: &[(&str, &str)] = &[
     (RESTARTS_NAME, "Count"),
     (CHECKPOINT_NAME, "Milliseconds"),
     (FAILED_NAME, "Count"),
+    (BAD_NAME, "Count"),
     ("lastCheckpointSize", "Bytes"),
     ("numberOfCompletedCheckpoints", "Count"),
     ("numLateRecordsDropped", "Count"),
@@ -66,12 +72,14 @@ pub(crate) fn collect(leader: &Leader, page: &mut Page) {
         let key = &application.key;
         let labels = || [&key.account, &key.region, &key.name].map(|text| text.clone().into());
         page.gauge(&UP, labels(), report.is_some_and(|one| one.phase == Phase::Running));
+        page.gauge(&FAILING, labels(), report.is_some_and(|one| one.is_failing));
         for (metric, name) in [(&LAG, LAG_NAME), (&CHECKPOINT, CHECKPOINT_NAME)] {
             if let Some(ms) = report.and_then(|report| value(report, name)) {
                 page.gauge(metric, labels(), Duration::from_millis(ms));
             }
         }
-        for (metric, name) in [(&RESTARTS, RESTARTS_NAME), (&FAILED, FAILED_NAME)] {
+        for (metric, name) in [(&RESTARTS, RESTARTS_NAME), (&FAILED, FAILED_NAME), (&BAD, BAD_NAME)]
+        {
             if let Some(count) = report.and_then(|report| value(report, name)) {
                 page.counter(metric, labels(), count);
             }

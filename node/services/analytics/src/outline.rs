@@ -5,7 +5,7 @@ use api_wire::validation::Enumeration;
 use node_core::service::Backend;
 use raft::command::catalog::{ResourceKey, ResourceType};
 
-use crate::metrics::{LAG_NAME, RESTARTS_NAME, value};
+use crate::metrics::{BAD_NAME, LAG_NAME, RESTARTS_NAME, value};
 use crate::record::Application;
 use crate::record::lifecycle::shorten;
 use crate::{runners, store};
@@ -18,6 +18,8 @@ pub struct ApplicationOutline {
     pub status: &'static str,
     /// Its current version.
     pub version: u64,
+    /// Whether its job keeps restarting, or has been down for minutes.
+    pub is_failing: bool,
     /// Why it does not run now, or why its last operation failed.
     pub error: Option<String>,
     /// The URL of Flink's dashboard.
@@ -26,6 +28,8 @@ pub struct ApplicationOutline {
     pub lag_ms: Option<u64>,
     /// How often its job has restarted.
     pub restarts: Option<u64>,
+    /// How many records its sources have skipped since the last restart.
+    pub bad_records: Option<u64>,
     /// The names or ARNs of the streams that it reads.
     pub sources: Vec<String>,
     /// The names or ARNs of the streams that it writes.
@@ -51,6 +55,7 @@ fn outline(application: &Application, report: Option<Report>) -> ApplicationOutl
     let life = &application.lifecycle;
     let trouble = match &report {
         None if life.needs_flink() => Some("It waits for a runner."),
+        Some(report) if report.is_failing => report.error.as_deref().or(Some("The job is down.")),
         Some(report) if report.phase != Phase::Running => report.error.as_deref(),
         _ => None,
     };
@@ -60,9 +65,11 @@ fn outline(application: &Application, report: Option<Report>) -> ApplicationOutl
         name: application.key.name.clone(),
         status: life.status().name(),
         version: application.current().id,
+        is_failing: report.is_failing,
         error,
         lag_ms: value(&report, LAG_NAME),
         restarts: value(&report, RESTARTS_NAME),
+        bad_records: value(&report, BAD_NAME),
         dashboard: report.dashboard,
         sources: report.sources,
         sinks: report.sinks,

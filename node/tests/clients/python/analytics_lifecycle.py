@@ -293,7 +293,7 @@ def nothing_waits_for_a_runner_that_is_gone():
     assert "millrace flink run" in rejected(IMPOSSIBLE, new.start_application)
     kept, deleted = runner.message["reports"]
     back = Runner(runtimes=[], missing={"FLINK-2_3": "get Java"}, stored=[kept, deleted, "0" * 16])
-    equal((back.answer["remove"], back.job(watched)["goal"]), ([deleted], "Cancel"))
+    equal((back.answer["remove"], back.job(watched)["goal"]), ([deleted], "Interrupt"))
     assert "get Java" in rejected(IMPOSSIBLE, new.start_application)
     for one in new, watched:
         one.delete_application(CreateTimestamp=one.created)
@@ -340,10 +340,21 @@ def the_command_waits_for_its_operations():
     output = command("show cli")
     assert "last failure: Cannot map" in output and "UPDATE-" in output, output
     assert "RUNNING" in command("list")
+    a_failing_job_is_shown_even_while_its_tasks_run()
     the_map_hides_what_could_show_records()
+    command("stop cli --force", during=once_asked_to_end(lambda: runner.report(cli, "Stopped", kept="checkpoint")))
+    command("start cli", during=lambda: runner.report(cli, "Running", checkpointed=True))
+    equal(runner.job(cli)["run"]["restore"], "checkpoint")
     command("stop cli", during=once_asked_to_end(lambda: runner.stop(cli, "last")))
     command("delete cli", during=lambda: runner.report(cli, "Deleted"))
     command("logs cli", code=5)
+
+
+def a_failing_job_is_shown_even_while_its_tasks_run():
+    runner.report(cli, "Running", checkpointed=True, is_failing=True, error="bad record", metrics={"numRestarts": 7})
+    for line in "list", "show cli":
+        until(f"the failure in {line}", lambda: "failing, 7 restarts" in command(line))
+        assert "cli (critical): bad record" in command(line)
 
 
 def the_map_hides_what_could_show_records():

@@ -18,6 +18,9 @@ use super::survey::{self, Flow, Survey};
 use crate::queues::{Facts, counted, verdicts};
 use crate::topics::{self, Listing};
 
+const RESTARTING_ADVICE: &str = "The job restarts until the cause is gone. An update continues \
+    from its last checkpoint.";
+
 pub(super) async fn build(backend: &Backend, scope: Scope) -> Graph {
     let mut map =
         Builder { backend, scope: &scope, survey: Survey::default(), graph: Graph::default() };
@@ -194,14 +197,15 @@ impl Builder<'_> {
         let scope = self.scope;
         let (kind, arn) = describe(&scope.key(ResourceType::Application, &outline.name))?;
         let application = self.graph.add(kind, &arn, &outline.name);
-        let status = outline.status.to_lowercase().replace('_', " ");
-        application.detail = Some(match outline.lag_ms {
-            Some(lag_ms @ 1000..) => format!("{status}, {} s behind", lag_ms / 1000),
-            _ => status,
-        });
+        application.detail = Some(application_detail(&outline));
         application.dashboard = outline.dashboard;
         if let Some(error) = outline.error {
             warn(application, "Failing", error, "analytics");
+        }
+        if let Some(trouble) = application.trouble.as_mut().filter(|_| outline.is_failing) {
+            trouble.severity = Severity::Critical;
+            trouble.advice = Some(RESTARTING_ADVICE.to_owned());
+            trouble.command = trouble.command.take().map(|it| it.replacen("show", "logs", 1));
         }
         let stream_arn = |name: String| match name.starts_with("arn:") {
             true => Some(name),
@@ -322,6 +326,22 @@ impl Builder<'_> {
         let sum = rates.filter(|(of, _)| *of == flow).fold(0.0, |sum, (_, rate)| sum + rate);
         self.backend.limits.service_metrics.then(|| rounded(sum))
     }
+}
+
+/// AWS's status stays `RUNNING` while a job fails, so it is replaced here.
+fn application_detail(outline: &ApplicationOutline) -> String {
+    let mut parts = vec![outline.status.to_lowercase().replace('_', " ")];
+    if outline.is_failing {
+        parts.retain(|status| status != "running");
+        parts.push("failing".to_owned());
+        let restarts = outline.restarts.filter(|count| *count > 0);
+        parts.extend(restarts.map(|count| counted(count, "restart")));
+    }
+    let lag_ms = outline.lag_ms.filter(|lag_ms| *lag_ms >= 1000);
+    parts.extend(lag_ms.map(|lag_ms| format!("{} s behind", lag_ms / 1000)));
+    let skipped = outline.bad_records.filter(|count| *count > 0);
+    parts.extend(skipped.map(|count| counted(count, "bad record")));
+    parts.join(", ")
 }
 
 fn show_facts(queue: &mut Resource, mut facts: Facts) {
