@@ -1,6 +1,19 @@
 //! The long forms of the tests of SQL applications.
 
+use harness::{Load, Ports, run};
+
 use crate::flink_sql::pass_on_nodes;
+use crate::lambda::script;
+use crate::tools::flink;
+
+#[test]
+fn the_walkthrough_gets_past_bad_records_and_repeats_no_window() {
+    flink::install("FLINK-2_3");
+    let mut script = script("flink_bad_records.py");
+    Load::Heavy.reserve();
+    let ports = Ports::reserve().unwrap();
+    run(script.arg(ports.address(0).port().to_string())).unwrap();
+}
 
 #[test]
 fn the_source_follows_its_options() {
