@@ -18,6 +18,8 @@ use crate::types::NodeId;
 const ELSEWHERE_MAX: Duration = Duration::from_secs(20);
 /// A refusal for lack of room counts for this long, so the state stays small while it is sent.
 const NO_ROOM_MAX: Duration = Duration::from_secs(120);
+/// The most transfers to backups. Each keeps the changes that it has not sent yet.
+const BACKUPS_MAX: usize = 4;
 
 /// The running and recently finished transfers.
 #[derive(Default)]
@@ -29,7 +31,8 @@ pub(crate) struct SnapshotSenders {
 }
 
 impl SnapshotSenders {
-    /// Starts a transfer, under the state's lock. It replaces any other to the same node.
+    /// Starts a transfer, under the state's lock. It replaces any other to the same node. Backups
+    /// share one id, so their transfers run side by side, and the least recently used makes room.
     pub(crate) fn begin(
         &self,
         id: u64,
@@ -39,7 +42,12 @@ impl SnapshotSenders {
     ) -> Arc<SnapshotSender> {
         let sender = Arc::new(SnapshotSender::begin(id, to, bytes_max, state));
         let mut open = self.open.lock();
-        retain(&mut open, |other| other.to != to);
+        let others = open.iter().filter(|other| other.to == to);
+        let mut others = Vec::from_iter(others.map(|other| (other.used(), other.id)));
+        others.sort_unstable();
+        let staying = if to == BACKUP { BACKUPS_MAX - 1 } else { 0 };
+        others.truncate(others.len().saturating_sub(staying));
+        retain(&mut open, |other| others.iter().all(|(_, replaced)| *replaced != other.id));
         open.push(sender.clone());
         sender
     }
