@@ -62,11 +62,15 @@ pub enum Command {
     /// The backup has everything that was acknowledged before it began. It reuses the messages and
     /// records of earlier backups. It contains secrets, so protect it or pass --key-file.
     /// The certificate needs the role backup.
+    ///
+    /// If some groups cannot be copied, the backup is partial. The command then lists them, and
+    /// exits with 9.
     Backup(Box<backup::BackupFlags>),
     /// Fill a new cluster from a backup. Start its nodes with --await-restore.
     ///
     /// Afterwards, writes, expiry and deliveries are held until `millrace cluster resume`. If the
-    /// command is interrupted, run it again.
+    /// command is interrupted, run it again. After a partial backup, it lists what is lacking, and
+    /// exits with 9.
     Restore(Box<backup::RestoreFlags>),
     /// Check whether a node is alive or ready. Exits with 0 if it is.
     Health(health::Flags),

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use anyhow::{Context, ensure};
 use bytes::Bytes;
-use node_cluster::admin::backup::pb::{Manifest, Pack, SavedGroup};
+use node_cluster::admin::backup::pb::{Pack, SavedGroup};
 use prost::Message;
 use raft::env::Env;
 use raft::group::LastEntry;
@@ -23,7 +23,8 @@ use tokio::time::Instant;
 use super::Tier;
 use super::nodes::Nodes;
 use super::numbers::Numbers;
-use super::repository::{Batch, PROGRESS, Repository};
+use super::repository::{Batch, Repository};
+use super::sharing::{Claim, Copies};
 
 /// The most bounds that a node accepts. Payloads beyond them are sent again, but not stored again.
 const BOUNDS_MAX: usize = 131_072;
@@ -38,8 +39,13 @@ pub(super) struct Copier {
     pub(super) tier: Tier,
     pub(super) pace: Throttle,
     pub(super) env: Env,
-    /// The latest copy of each group, which may be incomplete.
-    pub(super) known: RefCell<Manifest>,
+    pub(super) claim: Claim,
+    /// Whether this is a run of `--full`. Later runs reuse its work only if it finishes.
+    pub(super) is_full: bool,
+    /// The latest copy of each group, which may be unfinished.
+    pub(super) known: RefCell<Copies>,
+    /// The latest finished copy of each group. An earlier run's stands in if this run's fails.
+    pub(super) usable: RefCell<Copies>,
     /// When `known` was last stored.
     pub(super) noted: Cell<Instant>,
 }
@@ -47,13 +53,13 @@ pub(super) struct Copier {
 impl Copier {
     /// Reads or changes the copy of a group.
     pub(super) fn saved<T>(&self, group: u64, with: impl FnOnce(&mut SavedGroup) -> T) -> T {
-        with(self.known.borrow_mut().groups.entry(group).or_default())
+        with(self.known.borrow_mut().entry(group).or_default())
     }
 
     pub(super) async fn note_progress(&self) -> anyhow::Result<()> {
         self.noted.set(Instant::now());
-        let encoded = self.known.borrow().encode_to_vec();
-        self.repository.put_manifest(PROGRESS, encoded).await
+        let groups = if self.is_full { Copies::new() } else { self.known.borrow().clone() };
+        self.claim.note(&self.repository, groups).await
     }
 
     pub(super) async fn catalog(&self) -> anyhow::Result<Machine> {
@@ -66,7 +72,7 @@ impl Copier {
     /// A group's members, unless it is deleted, or parked in the state of its copy.
     pub(super) async fn if_changed(&self, group: u64) -> anyhow::Result<Option<Vec<String>>> {
         let members = self.nodes.members(group).await?;
-        let at = self.saved(group, |it| match it.header.is_empty() {
+        let at = self.saved(group, |it| match it.header.is_empty() || !it.lost.is_empty() {
             true => (0, 0),
             false => (it.term, it.index),
         });
@@ -74,18 +80,22 @@ impl Copier {
         Ok((!is_same).then_some(members))
     }
 
-    /// Afterwards, the copy has all that the group had committed before the call.
+    /// Afterwards, the copy has all that the group had committed before the call, except the tiered
+    /// objects that it lists as lost.
     pub(super) async fn copy(&self, group: u64) -> anyhow::Result<()> {
-        let Some(members) = self.if_changed(group).await? else {
-            return Ok(());
-        };
-        let (leader, position) = self.nodes.leader(&members, group).await?;
-        let (rows, header) = self.read(&leader, group).await?;
-        let tiered = self.copy_tiered(group, &rows).await?;
-        let rows = self.repository.put_rows(rows).await?;
+        if let Some(members) = self.if_changed(group).await? {
+            let (leader, position) = self.nodes.leader(&members, group).await?;
+            let (rows, header) = self.read(&leader, group).await?;
+            let (tiered, lost) = self.copy_tiered(group, &rows).await?;
+            let rows = self.repository.put_rows(rows).await?;
+            self.saved(group, |it| {
+                (it.header, it.rows, it.arrivals) = (header, rows, position.arrivals);
+                (it.tiered, it.lost) = (tiered, lost);
+            });
+        }
         self.saved(group, |it| {
-            (it.header, it.rows, it.tiered, it.arrivals) =
-                (header, rows, tiered, position.arrivals);
+            it.run.clone_from(&self.repository.run);
+            self.usable.borrow_mut().insert(group, it.clone());
         });
         Ok(())
     }
@@ -148,30 +158,52 @@ impl Copier {
         Ok(())
     }
 
-    /// Copies the tiered objects that `rows` name, oldest first: those expire first.
+    /// Copies the tiered objects that `rows` name, oldest first: those expire first. Also returns
+    /// the names of those that have no good copy.
     async fn copy_tiered(
         &self,
         group: u64,
         rows: &Rows,
-    ) -> anyhow::Result<BTreeMap<String, String>> {
-        let mut tiered = BTreeMap::new();
+    ) -> anyhow::Result<(BTreeMap<String, String>, Vec<String>)> {
+        let (mut tiered, mut lost) = (BTreeMap::new(), Vec::new());
         let rows = rows.iter().filter(|(key, _)| key.first() == Some(&tables::OBJECTS));
         let objects = tier::Objects::from_values(rows.map(|(_, value)| value.clone()).collect())?;
         for object in objects.from(0) {
             let name = object.id.to_string();
             if !self.saved(group, |it| it.tiered.contains_key(&name)) {
-                let key = Tier::key(&self.nodes.about.cluster, group, &name);
-                let bytes = self.tier.storage()?.get(&key).await?;
-                let bytes = bytes.with_context(|| format!("--tier-url has no object {key}"))?;
-                let is_whole = node_object_store::is_whole_object(&self.env, &object, &bytes);
-                ensure!(is_whole, "the tiered object {key} is damaged");
+                let Some(bytes) = self.read_tiered(group, &object).await? else {
+                    lost.push(name);
+                    continue;
+                };
                 self.pass(bytes.len()).await?;
                 let digest = self.repository.put(bytes.into()).await?;
                 self.saved(group, |it| it.tiered.insert(name.clone(), digest));
             }
             tiered.insert(name.clone(), self.saved(group, |it| it.tiered[&name].clone()));
         }
-        Ok(tiered)
+        Ok((tiered, lost))
+    }
+
+    /// Reads an object from the tier, or else from an earlier backup, which `--full` would replace.
+    async fn read_tiered(
+        &self,
+        group: u64,
+        object: &tier::ObjectRef,
+    ) -> anyhow::Result<Option<Bytes>> {
+        let name = object.id.to_string();
+        let key = Tier::key(&self.nodes.about.cluster, group, &name);
+        let is_whole = |bytes: &Bytes| node_object_store::is_whole_object(&self.env, object, bytes);
+        if let Some(bytes) = self.tier.storage()?.get(&key).await?.filter(is_whole) {
+            return Ok(Some(bytes));
+        }
+        let earlier = self.usable.borrow().get(&group).and_then(|it| it.tiered.get(&name).cloned());
+        let Some(earlier) = earlier else {
+            return Ok(None);
+        };
+        eprintln!(
+            "warning: the tiered object {key} is missing or damaged; trying an earlier backup"
+        );
+        Ok(self.repository.get(&earlier).await.ok().filter(is_whole))
     }
 
     /// Keeps the pace, and notes the progress when that is due.

@@ -1,8 +1,9 @@
 //! `millrace backup` and `millrace restore`. `deploy/docs/backup.md` says what they promise.
 //!
-//! `take.rs` decides which groups to copy and when, and `copy.rs` copies one. `restore.rs` writes
-//! them to a new cluster. `nodes.rs` calls the nodes. `repository.rs` has the format of backups,
-//! which lie in a directory or a bucket (`storage.rs`).
+//! `take.rs` takes a backup. `rounds.rs` decides which groups to copy and when, and `copy.rs`
+//! copies one. `restore.rs` writes them to a new cluster. `nodes.rs` calls the nodes.
+//! `repository.rs` has the format of backups, which lie in a directory or a bucket (`storage.rs`).
+//! `sharing.rs` decides what a backup reuses, and what `--keep` deletes.
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -10,7 +11,10 @@ use std::time::Duration;
 use anyhow::Context;
 use clap::Args;
 use indicatif::HumanBytes;
+use node_client::exit::Exit;
 use node_client::progress::Progress;
+use node_client::terminal::escape;
+use node_cluster::admin::backup::pb::Manifest;
 use raft::env::Env;
 use raft::peers::Throttle;
 
@@ -23,6 +27,8 @@ mod numbers;
 mod plan;
 mod repository;
 mod restore;
+mod rounds;
+mod sharing;
 mod storage;
 mod take;
 
@@ -86,6 +92,16 @@ impl Tier {
     fn key(cluster: &str, group: u64, object: &str) -> String {
         format!("{cluster}/{group:020}/{object}")
     }
+}
+
+/// Prints what a partial backup lacks, and fails with the exit code for that.
+fn report_gaps(manifest: &Manifest) -> anyhow::Result<()> {
+    for gap in manifest.gaps.values() {
+        println!("{}", escape(gap));
+    }
+    let (gaps, groups) = (manifest.gaps.len(), manifest.groups.len());
+    let message = format!("the backup is partial: it lacks data of {gaps} of {groups} groups");
+    if gaps == 0 { Ok(()) } else { Err(Exit::Partial.because(message).into()) }
 }
 
 /// Shows the groups that are `left` and the bytes copied, until `work` ends.

@@ -27,7 +27,7 @@ const READ_TIMEOUT: Duration = Duration::from_secs(60);
 const WRITE_TIMEOUT: Duration = Duration::from_secs(600);
 /// The pause grows by this with each retry. All pauses add up to about a minute.
 const PAUSE_STEP: Duration = Duration::from_millis(250);
-const RETRIES_MAX: u32 = 20;
+pub(super) const RETRIES_MAX: u32 = 20;
 
 /// An error after which a retry may succeed.
 #[derive(Debug, thiserror::Error)]
@@ -36,10 +36,17 @@ pub(super) struct Transient(pub(super) String);
 
 /// Repeats `work` while its errors are transient.
 pub(super) async fn retry<T>(work: impl AsyncFn() -> anyhow::Result<T>) -> anyhow::Result<T> {
+    retry_up_to(RETRIES_MAX, work).await
+}
+
+pub(super) async fn retry_up_to<T>(
+    retries_max: u32,
+    work: impl AsyncFn() -> anyhow::Result<T>,
+) -> anyhow::Result<T> {
     let mut retries = 0;
     loop {
         match Box::pin(work()).await {
-            Err(error) if error.is::<Transient>() && retries < RETRIES_MAX => retries += 1,
+            Err(error) if error.is::<Transient>() && retries < retries_max => retries += 1,
             result => return result,
         }
         tokio::time::sleep(PAUSE_STEP * retries).await;
@@ -120,6 +127,15 @@ impl Nodes {
         self.first(members, inspect).await
     }
 
+    /// Keeps a queue from sending messages to others, for a few seconds.
+    pub(super) async fn pause(&self, group: u64) -> anyhow::Result<()> {
+        let pause = async |node: &str| {
+            let call = Call { pause: true, ..self.call(group, Bytes::new()) };
+            self.send(node, ASK_TIMEOUT, async |it| it.inspect(call).await).await
+        };
+        self.first(&self.members(group).await?, pause).await.map(drop)
+    }
+
     pub(super) async fn read(
         &self,
         node: &str,
@@ -170,7 +186,7 @@ impl Nodes {
     }
 
     fn call(&self, group: u64, message: Bytes) -> Call {
-        Call { cluster: self.about.cluster.clone(), group, message }
+        Call { cluster: self.about.cluster.clone(), group, message, pause: false }
     }
 
     async fn send<T>(

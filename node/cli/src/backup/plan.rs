@@ -8,7 +8,7 @@ use raft::machine::catalog::Catalog;
 
 /// The rank of a queue that gets no dead letters from another.
 const QUEUE_RANK: usize = 5;
-/// Longer chains of dead-letter queues, and cycles, are left to the check in `take.rs`.
+/// Longer chains of dead-letter queues, and cycles, are left to the check in `rounds.rs`.
 const CHAIN_MAX: usize = 8;
 
 /// The resources that `only` names and those that they need, or all. Sources have lower ranks than

@@ -24,9 +24,11 @@ use raft::types::GroupId;
 
 use super::nodes::{Nodes, Transient, retry};
 use super::numbers::Numbers;
-use super::repository::{Access, Batch, Repository, manifest_key, objects_of_group};
+use super::repository::{
+    Access, Batch, Repository, cluster_of, manifest_key, objects_of_group, short_name,
+};
 use super::storage::Storage;
-use super::{GROUPS_AT_ONCE, Shared, Tier, with_progress};
+use super::{GROUPS_AT_ONCE, Shared, Tier, report_gaps, with_progress};
 
 /// The most records in one command to the catalog.
 const RECORDS_MAX: usize = 256;
@@ -50,21 +52,26 @@ pub struct RestoreFlags {
 pub(crate) async fn restore(env: &Env, flags: RestoreFlags) -> anyhow::Result<()> {
     let shared = &flags.shared;
     let repository = Repository::open(env, shared, Access::Read).await?;
-    let names = repository.names().await?;
+    let mut names = repository.names().await?;
+    names.sort_by(|one, other| short_name(one).cmp(short_name(other)));
     if flags.list {
-        for name in names {
-            match repository.manifest(&manifest_key(&name)).await {
+        for run in &names {
+            let name = short_name(run);
+            match repository.manifest(&manifest_key(run)).await {
                 Ok(manifest) => println!("{name}  {}", summary(&manifest)),
                 Err(error) => println!("{name}  {error:#}"),
             }
         }
         return Ok(());
     }
-    let name = match flags.backup {
-        Some(name) => name,
+    let run = match flags.backup {
+        Some(name) => {
+            let run = names.into_iter().find(|run| short_name(run) == name);
+            run.with_context(|| format!("there is no backup {name}; see --list"))?
+        }
         None => newest(&repository, names).await?,
     };
-    let manifest = repository.manifest(&manifest_key(&name)).await?;
+    let (name, manifest) = (short_name(&run), repository.manifest(&manifest_key(&run)).await?);
     ensure!(manifest.level <= env.level.0, "{name} needs a newer version of Millrace");
     eprintln!("Reading backup {name}: {}", summary(&manifest));
     let source = Source {
@@ -76,28 +83,29 @@ pub(crate) async fn restore(env: &Env, flags: RestoreFlags) -> anyhow::Result<()
     if flags.check {
         source.check().await?;
         println!("Backup {name} is intact: {}.", HumanBytes(source.pace.passed()));
-        return Ok(());
+        return report_gaps(&source.manifest);
     }
     let nodes = Nodes::connect(shared.proof.bring(env)?, &shared.server).await?;
-    source.restore(env, &nodes, &name).await?;
+    source.restore(env, &nodes, name).await?;
     println!("Restored backup {name}: {} copied.", HumanBytes(source.pace.passed()));
     println!("Writes, expiry and deliveries are held until you run `millrace cluster resume`.");
-    Ok(())
+    report_gaps(&source.manifest)
 }
 
-/// The newest backup must not be chosen if it may be a partial one, or that of an empty successor.
+/// The newest backup must not be chosen if it may be a selection, or that of an empty successor.
 async fn newest(repository: &Repository, mut names: Vec<String>) -> anyhow::Result<String> {
-    let mut kinds = BTreeSet::new();
+    let clusters = BTreeSet::from_iter(names.iter().map(|name| cluster_of(name).to_owned()));
+    let mut selections = BTreeSet::new();
     for name in &names {
         if let Ok(manifest) = repository.manifest(&manifest_key(name)).await {
-            kinds.insert((manifest.cluster, manifest.only));
+            selections.insert(manifest.only);
         }
     }
     ensure!(
-        kinds.len() <= 1,
+        selections.len() <= 1 && clusters.len() <= 1,
         "the backups differ in cluster or --only; see --list, and pass --backup"
     );
-    names.pop().context("there is no complete backup")
+    names.pop().context("there is no finished backup")
 }
 
 /// Ends the hold of a restored cluster.
@@ -116,7 +124,10 @@ async fn enter(nodes: &Nodes, command: &Restore) -> anyhow::Result<()> {
 }
 
 fn summary(manifest: &Manifest) -> String {
-    let all = format!("cluster {}, {} groups", manifest.cluster, manifest.groups.len());
+    let mut all = format!("cluster {}, {} groups", manifest.cluster, manifest.groups.len());
+    if !manifest.gaps.is_empty() {
+        all += &format!(", partial in {}", manifest.gaps.len());
+    }
     match manifest.only.is_empty() {
         true => all,
         false => format!("{all}, only {}", manifest.only.join(" ")),

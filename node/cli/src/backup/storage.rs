@@ -1,6 +1,5 @@
 //! Named objects in a directory or a bucket. A write is atomic, and durable when it returns.
 
-use std::any::Any;
 use std::collections::BTreeSet;
 use std::fs::DirBuilder;
 use std::io;
@@ -10,7 +9,7 @@ use std::time::Duration;
 
 use anyhow::{Context, anyhow};
 use bytes::Bytes;
-use node_cluster::cluster::identity::{read, replace};
+use node_cluster::cluster::identity::read;
 use node_object_store::{PrefixClient, PrefixConfig};
 use raft::env::Env;
 
@@ -18,6 +17,8 @@ use raft::env::Env;
 const OBJECT_BYTES_MAX: usize = 2 << 30;
 /// The pauses between the attempts of a call to a bucket.
 const PAUSES_MS: [u64; 5] = [200, 1_000, 3_000, 6_000, 10_000];
+/// The end of a temporary file's name.
+pub(super) const UNFINISHED: &str = ".new";
 
 pub(super) enum Storage {
     Directory(Env, PathBuf),
@@ -36,29 +37,22 @@ impl Storage {
         Ok(Storage::Bucket(config.map_err(anyhow::Error::msg)?.open(env)))
     }
 
-    /// Creates subdirectories for their owner only, and locks the directory. A bucket has neither
-    /// directories nor locks.
-    pub(super) fn prepare(&self, names: &[&str]) -> anyhow::Result<Box<dyn Any>> {
-        let Storage::Directory(env, root) = self else {
-            return Ok(Box::new(()));
-        };
-        for path in names.iter().map(|name| root.join(name)) {
-            let created = DirBuilder::new().recursive(true).mode(0o700).create(&path);
-            created.with_context(|| format!("cannot create {}", path.display()))?;
+    /// Creates subdirectories for their owner only. A bucket needs none.
+    pub(super) fn prepare(&self, names: &[&str]) -> anyhow::Result<()> {
+        if let Storage::Directory(_, root) = self {
+            for path in names.iter().map(|name| root.join(name)) {
+                let created = DirBuilder::new().recursive(true).mode(0o700).create(&path);
+                created.with_context(|| format!("cannot create {}", path.display()))?;
+            }
         }
-        let lock = env.disk.lock(&root.join("lock"));
-        let lock = lock.context("cannot lock the directory; is another backup running?")?;
-        Ok(lock)
+        Ok(())
     }
 
     pub(super) async fn put(&self, key: &str, bytes: Bytes) -> anyhow::Result<()> {
-        let (parent, name) = key.rsplit_once('/').unwrap_or(("", key));
         match self {
             Storage::Bucket(prefix) => retry(key, || prefix.put(key, bytes.clone())).await,
             Storage::Directory(env, root) => {
-                let name = name.to_owned();
-                let write = move |env: &Env, path: &Path| replace(env, path, &name, &bytes);
-                on_disk(env, root.join(parent), write).await
+                on_disk(env, root.join(key), move |env, path| replace(env, path, &bytes)).await
             }
         }
     }
@@ -76,7 +70,7 @@ impl Storage {
         match self {
             Storage::Bucket(prefix) => retry(key, || prefix.delete(key)).await,
             Storage::Directory(env, root) => {
-                on_disk(env, root.join(key), |_, path| std::fs::remove_file(path)).await
+                on_disk(env, root.join(key), |_, path| or_absent(std::fs::remove_file(path))).await
             }
         }
     }
@@ -87,7 +81,8 @@ impl Storage {
             Storage::Bucket(prefix) => prefix.child(parent),
             Storage::Directory(env, root) => {
                 let paths =
-                    on_disk(env, root.join(parent), |env, path| env.disk.list(path)).await?;
+                    on_disk(env, root.join(parent), |env, path| or_absent(env.disk.list(path)))
+                        .await?;
                 let names = paths.iter().filter_map(|path| path.file_name()?.to_str());
                 return Ok(names.map(str::to_owned).collect());
             }
@@ -101,6 +96,26 @@ impl Storage {
                 return Ok(names);
             }
         }
+    }
+}
+
+/// Each write has its own temporary file, because other processes may write the same object.
+fn replace(env: &Env, path: &Path, bytes: &[u8]) -> io::Result<()> {
+    let mut fresh = path.as_os_str().to_owned();
+    fresh.push(format!(".{:016x}{UNFINISHED}", env.random.next_u64()));
+    let file = env.disk.open(Path::new(&fresh), true)?;
+    file.allocate(bytes.len() as u64)?;
+    file.write_all_at(bytes, 0)?;
+    file.sync_data()?;
+    env.disk.rename(Path::new(&fresh), path)?;
+    env.disk.sync_dir(path.parent().unwrap_or(path))
+}
+
+/// A missing file or directory is no error, as in a bucket.
+fn or_absent<T: Default>(result: io::Result<T>) -> io::Result<T> {
+    match result {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(T::default()),
+        result => result,
     }
 }
 

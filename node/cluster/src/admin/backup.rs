@@ -25,6 +25,8 @@ use pb::{Call, Description, Encoded, Position};
 pub const MESSAGE_BYTES_MAX: usize = 64 << 20;
 /// The longest wait for a leader.
 const LEADER_TIMEOUT: Duration = Duration::from_secs(3);
+/// How long one call pauses an outbox. A backup that dies delays dead letters no longer than this.
+const OUTBOX_PAUSE: Duration = Duration::from_secs(5);
 
 type Reply<T> = Result<Response<T>, Status>;
 
@@ -124,7 +126,11 @@ impl Backup for Backups {
     }
 
     async fn inspect(&self, request: Request<Call>) -> Reply<Position> {
-        let group = self.open(self.admit(request)?.group).await?;
+        let call = self.admit(request)?;
+        let group = self.open(call.group).await?;
+        if call.pause {
+            group.pause_outbox(OUTBOX_PAUSE);
+        }
         let confirmed = tokio::time::timeout(LEADER_TIMEOUT, group.confirmed()).await;
         confirmed.map_err(unavailable)?.map_err(unavailable)?;
         let arrivals = group.replica().read(|m| Some(m.as_queue()?.arrivals()));

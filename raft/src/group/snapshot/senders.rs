@@ -28,6 +28,8 @@ pub(crate) struct SnapshotSenders {
     /// The time of each receiver's last such report.
     elsewhere: Mutex<BTreeMap<NodeId, Instant>>,
     no_room: Mutex<Option<Instant>>,
+    /// Until when a backup has paused the outbox.
+    pub(super) outbox_pause: Mutex<Option<Instant>>,
 }
 
 impl SnapshotSenders {

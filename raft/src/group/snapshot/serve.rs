@@ -204,6 +204,17 @@ impl Group {
         Ok(rows)
     }
 
+    /// Keeps this node from sending a queue's outbox for a while, so that a backup can finish.
+    /// The pause is not replicated, and ends by itself.
+    pub fn pause_outbox(&self, duration: Duration) {
+        *self.replica.senders().outbox_pause.lock() = Some(Instant::now() + duration);
+    }
+
+    /// Whether a pause of [`Group::pause_outbox`] still lasts.
+    pub fn is_outbox_paused(&self) -> bool {
+        self.replica.senders().outbox_pause.lock().is_some_and(|end| Instant::now() < end)
+    }
+
     /// Drops finished and idle transfers.
     pub(crate) fn tick_senders(&self) {
         let senders = self.replica.senders();

@@ -5,7 +5,7 @@
 //! new leader resumes from the outbox, so the worker keeps no state.
 //!
 //! The worker wakes when an applied entry adds messages to the outbox. It polls while a transfer is
-//! blocked.
+//! blocked, or paused by a backup.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -83,6 +83,9 @@ impl Courier {
 
     /// Transfers the next messages. Returns whether there were any, or `None` if they are blocked.
     async fn carry(&self, group: &Group, budget: &Budget) -> Option<bool> {
+        if group.is_outbox_paused() {
+            return None;
+        }
         let origin = group.id();
         let mut held = budget.reserve(BYTES_MAX).await;
         let batch = group.replica().read(|machine| {
