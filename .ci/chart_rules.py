@@ -224,6 +224,11 @@ def the_backup_job_has_only_its_role():
     assert mounted(render(*BACKUPS, "--set", "peerTls.secret=own,backup.tlsSecret=job"))["secretName"] == "job"
 
 
+def a_partial_backup_is_not_retried():
+    [rule] = one(render(*BACKUPS), "CronJob")["spec"]["jobTemplate"]["spec"]["podFailurePolicy"]["rules"]
+    assert (rule["action"], rule["onExitCodes"]["values"]) == ("FailJob", [9])
+
+
 def nodes_show_certificates():
     """By default ones that the chart makes, for all pods; without only if that was asked for."""
 
@@ -450,6 +455,7 @@ RULES = [
     runners_verify_the_nodes,
     runners_reach_only_what_they_need,
     the_backup_job_has_only_its_role,
+    a_partial_backup_is_not_retried,
     flink_stays_in_its_namespace,
     runners_have_nothing_of_a_node,
     nodes_scale_only_the_named_workloads,

@@ -32,6 +32,11 @@ spec:
   jobTemplate:
     spec:
       backoffLimit: 3
+      # Exit code 9 means partial. Retries would only replace older backups with more partial ones.
+      podFailurePolicy:
+        rules:
+          - action: FailJob
+            onExitCodes: {operator: In, values: [9]}
       template:
         metadata:
           labels:
