@@ -10,6 +10,7 @@ mod all_operations;
 mod analytics_control;
 mod analytics_lifecycle;
 mod autoscaling;
+mod backups;
 mod bench;
 mod cloudwatch_queries;
 mod commands;
