@@ -8,11 +8,11 @@ use std::time::Duration;
 
 use api_s3::input::set_header;
 use api_s3::xml::{Listing, Page};
-use api_s3::{Operation, errors, payload};
+use api_s3::{Operation, errors};
 use api_wire::error::ApiError;
 use api_wire::protocol::Body;
 use bytes::Bytes;
-use raft::env::{Env, Io};
+use raft::env::Env;
 
 use crate::config::{PrefixConfig, StoreConfig};
 use crate::store::{self, RemoteConfig, Store, StoreRequest};
@@ -63,7 +63,6 @@ impl PrefixConfig {
     pub fn open(&self, env: &Env) -> PrefixClient {
         let root = PrefixClient {
             store: self.store.open(env),
-            io: env.io.clone(),
             bucket: self.bucket.clone(),
             prefix: String::new(),
         };
@@ -75,7 +74,6 @@ impl PrefixConfig {
 #[derive(Clone)]
 pub struct PrefixClient {
     store: Arc<dyn Store>,
-    io: Io,
     bucket: String,
     /// Empty, or ends with a slash.
     prefix: String,
@@ -102,14 +100,8 @@ impl PrefixClient {
     /// If the store has not confirmed it. The object may exist nevertheless.
     pub async fn put(&self, key: &str, data: Bytes) -> Result<(), String> {
         let (mut request, bytes) = (self.request(Operation::PutObject, key), data.len());
-        request.body = Body::Whole(data.clone());
-        let md5 = self.io.compute(move || payload::content_md5(&data)).await;
-        let md5 = md5.map_err(|error| error.to_string())?;
-        in_time(bytes, async {
-            set_header(&mut request.headers, "content-md5", &md5)?;
-            self.store.call(request).await.map(drop)
-        })
-        .await
+        request.body = Body::Whole(data);
+        in_time(bytes, async { self.store.call(request).await.map(drop) }).await
     }
 
     /// Reads an object, or a range that is not empty. A range ends early if the object does.

@@ -10,6 +10,7 @@ use api_wire::protocol::Body;
 use futures::future::BoxFuture;
 use http::{HeaderMap, Response};
 
+mod chunks;
 mod directory;
 mod remote;
 

@@ -1,4 +1,6 @@
 //! A server that speaks S3, such as SeaweedFS. Requests are in path style, and are not retried.
+//!
+//! The store can verify every upload: a whole body has its MD5, and a stream has signed chunks.
 
 use std::fmt;
 use std::sync::Arc;
@@ -23,6 +25,7 @@ use serde_json::json;
 use tokio::sync::watch;
 use tokio::time::timeout;
 
+use super::chunks::{self, ChunkSigner};
 use super::{Store, StoreRequest, etag, nonsense, stat};
 
 /// How long the store may neither read nor answer.
@@ -30,6 +33,8 @@ const STALL_TIMEOUT: Duration = Duration::from_secs(30);
 /// The same while it copies an object or joins its parts.
 const COPY_TIMEOUT: Duration = Duration::from_secs(300);
 const PIECE_BYTES: usize = 256 << 10;
+/// The largest body whose MD5 is computed on a runtime thread.
+const INLINE_BYTES_MAX: usize = 64 << 10;
 
 /// How to reach the store.
 #[derive(Clone)]
@@ -74,8 +79,7 @@ impl Store for Remote {
                 self.check_unambiguous(&request.bucket, &request.key).await?;
             }
             let patience = if copies(operation) { COPY_TIMEOUT } else { STALL_TIMEOUT };
-            let mut request = self.prepare(request)?;
-            self.sign(&mut request).ok_or_else(error::internal_failure)?;
+            let request = self.prepare(self.with_checksum(request).await?)?;
             let response = self.send(request, patience).await?;
             timeout(patience, interpret(operation, response)).await.map_err(|_| stalled())?
         })
@@ -100,6 +104,30 @@ impl Remote {
         }
     }
 
+    /// Adds the headers with which the store verifies the body.
+    async fn with_checksum(&self, mut request: StoreRequest) -> Result<StoreRequest, ApiError> {
+        use Operation::{PutObject, PutObjectTagging, UploadPart};
+        if !matches!(request.operation, PutObject | PutObjectTagging | UploadPart) {
+            return Ok(request);
+        }
+        let headers = &mut request.headers;
+        if let Some(data) = request.body.whole().cloned() {
+            let md5 = if data.len() <= INLINE_BYTES_MAX {
+                payload::content_md5(&data)
+            } else {
+                let md5 = self.env.io.compute(move || payload::content_md5(&data));
+                md5.await.map_err(|_| error::internal_failure())?
+            };
+            set_header(headers, "content-md5", &md5)?;
+        } else {
+            let length = header(headers, CONTENT_LENGTH).and_then(|text| text.parse::<u64>().ok());
+            let length = length.ok_or_else(error::internal_failure)?;
+            headers.insert("x-amz-decoded-content-length", length.into());
+            headers.insert(CONTENT_LENGTH, chunks::encoded_bytes(length).into());
+        }
+        Ok(request)
+    }
+
     fn prepare(&self, mut given: StoreRequest) -> Result<Request<Body>, ApiError> {
         let route = given.operation.route();
         if !route.selector.is_empty() {
@@ -118,9 +146,6 @@ impl Remote {
         }
         if let (Some(body), "PUT" | "POST") = (given.body.whole(), route.method) {
             given.headers.insert(CONTENT_LENGTH, body.len().into());
-            if given.operation == Operation::PutObjectTagging {
-                set_header(&mut given.headers, "content-md5", &payload::content_md5(body))?;
-            }
         }
         // This is AWS's default. Without a type, SeaweedFS stores an empty object if the connection
         // ends before the body's first byte. So a failed upload would replace the old object.
@@ -135,8 +160,10 @@ impl Remote {
         Ok(request)
     }
 
-    fn sign(&self, request: &mut Request<Body>) -> Option<()> {
-        let config = &self.config;
+    /// Signs the head. Returns what signs the chunks, if the body is a stream.
+    fn sign(&self, request: &mut Request<Body>) -> Result<Option<ChunkSigner>, ApiError> {
+        let (config, is_streamed) = (&self.config, request.body().whole().is_none());
+        let now_ms = self.env.clock.now().0;
         let identity = Credentials::new(&config.access_key_id, &config.secret, None, None, "flags");
         let identity = identity.into();
         let mut settings = SigningSettings::default();
@@ -147,26 +174,39 @@ impl Remote {
             .identity(&identity)
             .region(&config.region)
             .name("s3")
-            .time(UNIX_EPOCH + Duration::from_millis(self.env.clock.now().0))
+            .time(UNIX_EPOCH + Duration::from_millis(now_ms))
             .settings(settings);
         let all = request.headers();
         let headers = all.keys().filter_map(|name| Some((name.as_str(), header(all, name)?)));
         let (method, url) = (request.method().as_str(), request.uri().to_string());
-        let signable = SignableRequest::new(method, url, headers, SignableBody::UnsignedPayload);
-        let signed = sigv4::sign(signable.ok()?, &params.build().ok()?.into()).ok()?;
-        signed.into_parts().0.apply_to_request_http1x(request);
-        Some(())
+        let body = if is_streamed {
+            SignableBody::Precomputed(chunks::ENCODING.to_owned())
+        } else {
+            SignableBody::UnsignedPayload
+        };
+        let signable = SignableRequest::new(method, url, headers, body).ok();
+        let signed = signable
+            .zip(params.build().ok())
+            .and_then(|(signable, params)| sigv4::sign(signable, &params.into()).ok());
+        let (instructions, seed) = signed.ok_or_else(error::internal_failure)?.into_parts();
+        instructions.apply_to_request_http1x(request);
+        Ok(is_streamed.then(|| ChunkSigner::new(&config.secret, &config.region, now_ms, seed)))
     }
 
     /// Waits for as long as the body makes progress. If the body fails, that is the error.
     async fn send(
         &self,
-        request: Request<Body>,
+        mut request: Request<Body>,
         patience: Duration,
     ) -> Result<Response<Body>, ApiError> {
+        let signer = self.sign(&mut request)?;
         let progress = Arc::new(watch::Sender::new(None));
         let mut watching = progress.subscribe();
-        let mut sending = self.client.send(request.map(|body| watched(body, progress.clone())));
+        let request = request.map(|body| match (watched(body, progress.clone()), signer) {
+            (body, Some(signer)) => Body::Stream(signer.encode(body.into_stream())),
+            (body, None) => body,
+        });
+        let mut sending = self.client.send(request);
         loop {
             tokio::select! {
                 biased;
@@ -216,6 +256,10 @@ async fn interpret(
         return Err(match (operation, status.as_u16()) {
             (Operation::HeadBucket, 404) => errors::no_such_bucket(),
             (Operation::HeadObject, 404) => errors::no_such_key(),
+            // The checksum is the node's own, so the client must retry.
+            _ if matches!(answer.code.as_str(), "BadDigest" | "InvalidDigest") => {
+                store_failed("the data was damaged on its way to the store")
+            }
             (_, status) => errors::of_store(status, &answer.code, &answer.message),
         });
     }
