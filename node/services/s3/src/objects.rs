@@ -191,6 +191,8 @@ impl Objects {
         requests: Vec<StoreRequest>,
     ) -> Result<Vec<Outcome>, ApiError> {
         let objects = Vec::from_iter(requests.iter().map(Written::by));
+        // A write that the back-off rejects has no effect, so it must leave no intent.
+        self.store.ready(&cause.bucket.name).await?;
         let intent = self.events.begin(cause, &objects).await?;
         let calls = Vec::from_iter(requests.into_iter().map(|request| self.store.call(request)));
         let (mut calls, mut outcomes) =

@@ -12,6 +12,7 @@ use http::{HeaderMap, Response};
 
 mod chunks;
 mod directory;
+mod health;
 mod remote;
 
 pub use directory::Directory;
@@ -26,6 +27,14 @@ pub trait Store: Debug + Send + Sync {
     /// S3's error. A write has had no effect if the fault is the sender's, or if its body ended
     /// with an error. Otherwise its outcome is unknown.
     fn call(&self, request: StoreRequest) -> BoxFuture<'_, Result<Response<Body>, ApiError>>;
+
+    /// Waits out the store's back-off, as each call does. Use it before costly work for a call.
+    ///
+    /// # Errors
+    /// If the store is away.
+    fn ready<'a>(&'a self, _bucket: &'a str) -> BoxFuture<'a, Result<(), ApiError>> {
+        Box::pin(async { Ok(()) })
+    }
 }
 
 /// A request that its sender has validated and authorized.

@@ -18,7 +18,7 @@ use aws_sigv4::sign::v4::SigningParams;
 use futures::future::BoxFuture;
 use futures::{StreamExt, stream};
 use http::header::CONTENT_LENGTH;
-use http::{HeaderMap, Request, Response};
+use http::{HeaderMap, Request, Response, StatusCode};
 use node_core::http_client::{ANSWER_BYTES_MAX, StreamingClient};
 use raft::env::Env;
 use serde_json::json;
@@ -26,6 +26,7 @@ use tokio::sync::watch;
 use tokio::time::timeout;
 
 use super::chunks::{self, ChunkSigner};
+use super::health::StoreHealth;
 use super::{Store, StoreRequest, etag, nonsense, stat};
 
 /// How long the store may neither read nor answer.
@@ -58,6 +59,7 @@ impl fmt::Debug for RemoteConfig {
 pub(crate) struct Remote {
     config: RemoteConfig,
     client: StreamingClient,
+    health: Arc<StoreHealth>,
     env: Env,
 }
 
@@ -71,6 +73,7 @@ impl Store for Remote {
     fn call(&self, request: StoreRequest) -> BoxFuture<'_, Result<Response<Body>, ApiError>> {
         Box::pin(async move {
             let operation = request.operation;
+            self.ready(&request.bucket).await?;
             let source = header(&request.headers, "x-amz-copy-source").map(names::copy_source);
             if let Some((bucket, key)) = source.transpose()? {
                 self.check_unambiguous(&bucket, &key).await?;
@@ -80,15 +83,33 @@ impl Store for Remote {
             }
             let patience = if copies(operation) { COPY_TIMEOUT } else { STALL_TIMEOUT };
             let request = self.prepare(self.with_checksum(request).await?)?;
+            let mut attempt = self.health.attempt();
             let response = self.send(request, patience).await?;
+            attempt.is_answered = !is_outage(response.status());
+            drop(attempt);
             timeout(patience, interpret(operation, response)).await.map_err(|_| stalled())?
         })
+    }
+
+    fn ready<'a>(&'a self, bucket: &'a str) -> BoxFuture<'a, Result<(), ApiError>> {
+        Box::pin(self.health.admit(bucket, self.probe(bucket)))
     }
 }
 
 impl Remote {
     pub(crate) fn new(config: RemoteConfig, env: &Env) -> Remote {
-        Remote { config, client: StreamingClient::new(env.net.clone()), env: env.clone() }
+        let health = StoreHealth::of(&config.endpoint);
+        Remote { config, client: StreamingClient::new(env.net.clone()), health, env: env.clone() }
+    }
+
+    /// Succeeds if the store answers, even with a denial.
+    async fn probe(&self, bucket: &str) -> Result<(), ApiError> {
+        let request = self.prepare(StoreRequest::new(Operation::HeadBucket, bucket, ""))?;
+        let status = self.send(request, STALL_TIMEOUT).await?.status();
+        if is_outage(status) {
+            return Err(errors::of_store(status.as_u16(), "", ""));
+        }
+        Ok(())
     }
 
     /// SeaweedFS takes the key `x/` for the object `x`, except in a plain read. That would delete
@@ -289,6 +310,11 @@ fn relayed_headers(headers: &HeaderMap) -> HeaderMap {
 
 fn copies(operation: Operation) -> bool {
     operation.route().scope == Scope::Copy || operation == Operation::CompleteMultipartUpload
+}
+
+fn is_outage(status: StatusCode) -> bool {
+    status == StatusCode::TOO_MANY_REQUESTS
+        || (status.is_server_error() && status != StatusCode::NOT_IMPLEMENTED)
 }
 
 fn stalled() -> ApiError {
