@@ -81,6 +81,10 @@ pub struct Commit {
     /// [in doubt](EventsReply::is_in_doubt).
     #[prost(uint64, repeated, tag = "4")]
     pub sequencers: Vec<u64>,
+    /// With `settles`: the intent stays for another look, because the store may still finish its
+    /// write. Each further look comes after twice the pause.
+    #[prost(bool, tag = "5")]
+    pub looks_again: bool,
 }
 
 /// The numbers of intents or events. Unknown ones are ignored.

@@ -2,6 +2,7 @@
 //!
 //! A write to the object store and a log entry cannot be atomic. So a writer records an intent,
 //! writes, and commits the event. If the intent's lease ends first, the leader asks the store.
+//! It does so several times, because the store may finish a write after its writer has died.
 //!
 //! Invariants:
 //! - Intents and events share one counter. Each destination gets its events by rising number.
@@ -29,6 +30,8 @@ mod machine;
 /// How long an intent belongs to its writer, unless it is renewed.
 pub const LEASE: Millis = Millis(15_000);
 
+/// The pause between looks at an abandoned intent doubles this often, to about an hour.
+const DOUBLINGS_MAX: u32 = 8;
 /// The most intents, and the most events for one destination, before writes are throttled.
 const BACKLOG_MAX: usize = 100_000;
 /// The estimated memory of an entry, beyond its strings.
@@ -65,6 +68,9 @@ pub struct Entry {
     /// Whether another intent for the object was open at the same time as this one.
     #[prost(bool, tag = "4")]
     overlaps: bool,
+    /// How often the leader has looked at an intent since its writer was last heard.
+    #[prost(uint32, tag = "5")]
+    pub looks: u32,
 }
 
 impl Events {
@@ -103,9 +109,9 @@ impl Events {
     }
 
     /// The intents whose lease has ended at `now`, with their numbers.
-    pub fn abandoned(&self, now: Millis) -> impl Iterator<Item = (u64, &Event)> {
+    pub fn abandoned(&self, now: Millis) -> impl Iterator<Item = (u64, &Entry)> {
         let ended = self.leases.range(..=(now.0, u64::MAX));
-        ended.filter_map(|(_, number)| Some((*number, &self.entries.get(*number)?.event)))
+        ended.filter_map(|(_, number)| Some((*number, self.entries.get(*number)?)))
     }
 
     fn reply(&mut self, now: Millis, command: &Bytes) -> Reply {
@@ -154,6 +160,7 @@ impl Events {
                 sequencer: 0,
                 overlaps: other.is_some(),
                 lease_end_ms,
+                looks: 0,
             });
             self.index(number);
         }
@@ -162,7 +169,9 @@ impl Events {
 
     fn renew(&mut self, now: Millis, number: u64) {
         if self.intent(number).is_some() {
-            self.change(number, |intent| intent.lease_end_ms = now.after(LEASE).0);
+            self.change(number, |intent| {
+                (intent.lease_end_ms, intent.looks) = (now.after(LEASE).0, 0);
+            });
         }
     }
 
@@ -179,7 +188,14 @@ impl Events {
             };
             commit.events.retain(|event| event.state != intent.event.state);
         }
-        commit.intents.iter().for_each(|number| self.remove(*number));
+        match settled.filter(|_| commit.looks_again) {
+            Some(number) => self.change(number, |intent| {
+                let pause = Millis(LEASE.0 << intent.looks.min(DOUBLINGS_MAX));
+                intent.lease_end_ms = now.after(pause).0;
+                intent.looks = intent.looks.saturating_add(1);
+            }),
+            None => commit.intents.iter().for_each(|number| self.remove(*number)),
+        }
         let mut sequencers = commit.sequencers.into_iter().filter(|sequencer| *sequencer > 0);
         for event in commit.events {
             // A lost writer's intent must not report this write a second time.
@@ -191,8 +207,7 @@ impl Events {
                 });
             }
             let sequencer = sequencers.next().unwrap_or(self.entries.count() + 1);
-            let number =
-                self.entries.push(Entry { event, sequencer, lease_end_ms: 0, overlaps: false });
+            let number = self.entries.push(Entry { event, sequencer, ..Entry::default() });
             self.index(number);
         }
     }

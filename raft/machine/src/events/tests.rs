@@ -54,17 +54,22 @@ fn commit(intent: u64, state: &str, sequencers: &[u64]) -> EventsOp {
     EventsOp::Commit(Commit {
         intents: vec![intent],
         events: vec![event(state)],
-        settles: false,
         sequencers: sequencers.to_vec(),
+        ..Commit::default()
     })
 }
 
 fn settle(intent: u64, state: &str) -> EventsOp {
+    look(intent, state, false)
+}
+
+fn look(intent: u64, state: &str, looks_again: bool) -> EventsOp {
     EventsOp::Commit(Commit {
         intents: vec![intent],
         events: vec![event(state)],
         settles: true,
         sequencers: vec![intent],
+        looks_again,
     })
 }
 
@@ -95,6 +100,22 @@ fn an_intent_is_settled_once_and_only_after_its_lease() {
     // The writer was only slow.
     group.apply(9 + LEASE.0, b"", commit(1, "b", &[3]));
     assert_eq!(group.waiting(), [("a", 1), ("b", 3)]);
+}
+
+#[test]
+fn looks_come_ever_later_and_report_each_state_once() {
+    let mut group = Restarting::new();
+    group.apply(0, b"", begin());
+    for (leases, state) in [(1, "old"), (2, "old"), (4, "late"), (8, "late")] {
+        let due = Millis(leases * LEASE.0);
+        assert_eq!(group.machine.as_events().unwrap().next_lease_end(), Some(due));
+        // The second command is a retry.
+        for _ in 0..2 {
+            group.apply(due.0, b"", look(1, state, leases < 8));
+        }
+    }
+    assert_eq!(group.waiting(), [("old", 1), ("late", 1)]);
+    assert_eq!(group.machine.as_events().unwrap().next_lease_end(), None);
 }
 
 #[test]

@@ -1,34 +1,38 @@
 //! Settles the intents of lost writers by asking the store what became of their objects.
 //!
 //! The store cannot say which request wrote an object. In doubt the event is raised: it then
-//! repeats an earlier one, but describes the object as it is.
+//! repeats an earlier one, but describes the object as it is. Nor can the store say whether a
+//! request is still running, so each intent gets several looks.
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use api_s3::notification::{EventType, Record};
+use api_wire::error::ApiError;
 use chrono::DateTime;
 use futures::future::join_all;
 use http::header::LAST_MODIFIED;
-use node_core::routing::router::RouteError;
 use node_core::workers::frame::{Need, Turn, Worker};
 use node_object_store::ObjectInfo;
-use raft::command::events::{Commit, Event, EventsOp, Numbers};
+use raft::command::events::{Commit, EventsOp};
 use raft::group::Group;
 use raft::groups::Groups;
 use raft::machine::Wake;
+use raft::machine::events::Entry;
 use raft::planted::{Bug, planted};
 use raft::types::{GroupId, Millis};
 
-use super::{Events, completed, place_of, read, record_of};
+use super::{Events, api_error, completed, place_of, read, record_of};
 
 /// The intents of a group that are settled at once.
 const AT_ONCE: usize = 32;
 /// How far the store's clock may be behind the cluster's.
 const SKEW_MS: u64 = 60_000;
-/// How long a store that does not answer is asked again.
-const RETRY_SPAN_MS: u64 = 24 * 60 * 60 * 1000;
-/// The pause after the group has failed to commit.
+/// The looks at each intent. The last comes after 8 minutes, and a copy may take 5.
+const LOOKS: u32 = 6;
+/// The looks at an intent for which the store has only errors. They take about a day.
+const LOOKS_MAX: u32 = 32;
+/// The pause while the store is away, or after the group has failed to commit.
 const BLOCKED_PAUSE: Duration = Duration::from_secs(1);
 
 pub(super) struct Settler(pub(super) Events);
@@ -58,12 +62,11 @@ impl Worker for Settler {
     async fn work(&self, turn: &Turn) -> Option<Duration> {
         let group = self.0.led(turn.group)?;
         let now = time(&group);
-        let intents: Vec<(u64, Event)> = read(&group, |events| {
+        let intents: Vec<(u64, Entry)> = read(&group, |events| {
             let first = events.abandoned(now).take(AT_ONCE);
             first.map(|(number, intent)| (number, intent.clone())).collect()
         });
-        let all =
-            intents.iter().map(|(number, intent)| self.settle(turn.group, *number, intent, now));
+        let all = intents.iter().map(|(number, intent)| self.settle(turn.group, *number, intent));
         match join_all(all).await.iter().all(Result::is_ok) {
             true => Some(Duration::ZERO),
             false => Some(BLOCKED_PAUSE),
@@ -72,37 +75,40 @@ impl Worker for Settler {
 }
 
 impl Settler {
-    async fn settle(
+    async fn settle(&self, group: GroupId, number: u64, intent: &Entry) -> Result<(), ApiError> {
+        // An outage costs no log entry, and uses up no look.
+        self.0.store.ready(place_of(&intent.event).0).await?;
+        let commit = self.look_at_object(group, number, intent).await?;
+        let commit = Commit { intents: vec![number], settles: true, ..commit };
+        self.0.send(group, EventsOp::Commit(commit)).await.map_err(api_error)
+    }
+
+    async fn look_at_object(
         &self,
         group: GroupId,
         number: u64,
-        intent: &Event,
-        now: Millis,
-    ) -> Result<(), RouteError> {
+        intent: &Entry,
+    ) -> Result<Commit, ApiError> {
+        let (looks, intent) = (intent.looks.saturating_add(1), &intent.event);
         let ((bucket, key), record) = (place_of(intent), record_of(intent));
-        let numbers = vec![number];
-        let sequencers = vec![self.0.reserve(group, &numbers).await?];
-        let events = match self.0.stat(bucket, key).await {
+        let sequencers = vec![self.0.reserve(group, &[number]).await.map_err(api_error)?];
+        let mut commit = Commit { sequencers, looks_again: looks < LOOKS, ..Commit::default() };
+        match self.0.stat(bucket, key).await {
             Ok(object)
                 if may_have_happened(&record, object.as_ref()) && !planted(Bug::EventUnsettled) =>
             {
                 let (size, etag) =
                     object.map(|object| (object.size, object.etag)).unwrap_or_default();
-                vec![completed(intent, size, &etag, Millis(record.time_ms))]
+                commit.events.push(completed(intent, size, &etag, Millis(record.time_ms)));
             }
-            Ok(_) => Vec::new(),
-            // The new lease is the pause before the next attempt.
-            Err(_) if now.0.saturating_sub(record.time_ms) < RETRY_SPAN_MS => {
-                return self.0.send(group, EventsOp::Renew(Numbers { numbers })).await;
-            }
+            Ok(_) => {}
+            Err(_) if looks < LOOKS_MAX => commit.looks_again = true,
             Err(error) => {
                 tracing::warn!(bucket, %error, "cannot learn from the store whether a write happened");
                 self.0.totals.count(0, 1);
-                Vec::new()
             }
-        };
-        let commit = Commit { intents: numbers, events, settles: true, sequencers };
-        self.0.send(group, EventsOp::Commit(commit)).await
+        }
+        Ok(commit)
     }
 }
 
