@@ -246,8 +246,7 @@ impl Objects {
                 store::ask(&*self.store, StoreRequest { headers, ..create }).await?;
             let request =
                 |operation, body| request(operation, body).with("uploadId", &created.upload_id);
-            let abort = request(Operation::AbortMultipartUpload, Body::default());
-            let mut unfinished = Unfinished(Some((self.store.clone(), abort)));
+            let unfinished = self.events.track_upload(cause.bucket, key, &created.upload_id).await;
             let mut completion = Completion::default();
             while !part.is_empty() {
                 let part_number = completion.parts.len() as u32 + 1;
@@ -263,7 +262,7 @@ impl Objects {
             }
             let complete = request(Operation::CompleteMultipartUpload, completion.body());
             let response = self.write_one(cause, complete).await?;
-            unfinished.0 = None;
+            unfinished.complete();
             response
         };
         Ok(ObjectInfo {
@@ -300,18 +299,5 @@ impl Parts<'_> {
         }
         self.size += part.len() as u64;
         Ok(part.into())
-    }
-}
-
-/// Aborts a multipart upload that fails or is cancelled, so that its parts take no room.
-struct Unfinished(Option<(Arc<dyn Store>, StoreRequest)>);
-
-impl Drop for Unfinished {
-    fn drop(&mut self) {
-        if let (Some((store, abort)), Ok(runtime)) =
-            (self.0.take(), tokio::runtime::Handle::try_current())
-        {
-            runtime.spawn(async move { drop(store.call(abort).await) });
-        }
     }
 }

@@ -13,11 +13,11 @@ use node_core::access::Requester;
 use node_core::service::create::create_once_free;
 use node_core::service::destinations::{Transfer, TransferError};
 use node_core::service::{Request, fresh_invocation, random_id};
-use raft::command::catalog::{CatalogAnswer, CatalogOp, CreateResource, SetAttributes};
+use raft::command::catalog::{CatalogAnswer, CatalogOp, SetAttributes};
 use raft::command::events::{Commit, EventsOp};
 use raft::types::GroupId;
 
-use super::{RULES, api_error, event, resource_of, rules_of, sender, to_json};
+use super::{RULES, api_error, event, new_group, rules_of, sender, to_json};
 use crate::bucket::{self, Bucket};
 
 const SKIP_VALIDATION: &str = "x-amz-skip-destination-validation";
@@ -109,12 +109,7 @@ async fn validate(
 }
 
 async fn find_or_create_group(request: &Request<'_>, bucket: &Bucket) -> Result<GroupId, ApiError> {
-    let create = CreateResource {
-        key: Some(resource_of(bucket)),
-        partitions: 1,
-        replicas: request.backend.partitions.replicas,
-        ..CreateResource::default()
-    };
+    let create = new_group(bucket, request.backend.partitions.replicas);
     let invocation = fresh_invocation(&request.backend.env);
     let record =
         create_once_free(request, invocation, create, internal_failure, internal_failure).await?;

@@ -19,7 +19,7 @@ use raft::machine::events::LEASE;
 use raft::types::GroupId;
 use tokio::task::JoinSet;
 
-use super::{Events, api_error, completed, event, place_of, record_of, resource_of, rules_of};
+use super::{Events, api_error, completed, event, place_of, record_of, rules_of};
 use crate::bucket::Bucket;
 
 const RENEW_INTERVAL: Duration = Duration::from_millis(LEASE.0 / 3);
@@ -89,10 +89,7 @@ impl Events {
         if by_key.is_empty() {
             return Ok(None);
         }
-        let resource = resource_of(cause.bucket);
-        let group =
-            self.internal.catalog.read(|c| c.resource(&resource)?.partitions.first().copied());
-        let group = GroupId(group.ok_or_else(service_unavailable)?);
+        let group = self.group_of(cause.bucket).ok_or_else(service_unavailable)?;
         let intents = by_key.values().cloned().collect();
         let begun = self.internal.events(
             group,
@@ -149,7 +146,7 @@ impl Events {
         events.collect()
     }
 
-    async fn renew(self, group: GroupId, numbers: Vec<u64>) {
+    pub(super) async fn renew(self, group: GroupId, numbers: Vec<u64>) {
         let renew = EventsOp::Renew(Numbers { numbers });
         loop {
             tokio::time::sleep(RENEW_INTERVAL).await;

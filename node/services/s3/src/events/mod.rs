@@ -3,7 +3,7 @@
 //! A bucket's rules are in its catalog record (`configure.rs`). A write that matches one is
 //! bracketed by two log entries (`intent.rs`) in the group of the bucket's account and region
 //! (`raft::machine::events`). That group's leader delivers (`courier.rs`), and finishes what lost
-//! writers began (`settler.rs`).
+//! writers began (`settler.rs`). That includes their multipart uploads (`uploads.rs`).
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -19,7 +19,7 @@ use node_core::service::Backend;
 use node_core::service::destinations::Destinations;
 use node_core::workers::Workers;
 use node_object_store::{self as store, ObjectInfo, Store};
-use raft::command::catalog::{ResourceKey, ResourceType};
+use raft::command::catalog::{CreateResource, ResourceKey, ResourceType};
 use raft::command::events::{Event, EventsOp, Numbers};
 use raft::env::Env;
 use raft::group::Group;
@@ -34,6 +34,7 @@ pub(crate) mod configure;
 mod courier;
 mod intent;
 mod settler;
+mod uploads;
 
 pub(crate) use intent::{Cause, Written};
 
@@ -49,6 +50,8 @@ pub(crate) struct Events {
     destinations: Destinations,
     store: Arc<dyn Store>,
     timeout: Duration,
+    /// The replicas of a new group.
+    replicas: u32,
     pub(crate) totals: Arc<EventTotals>,
 }
 
@@ -61,6 +64,7 @@ impl Events {
             destinations: backend.destinations.clone(),
             store,
             timeout: backend.limits.timeout,
+            replicas: backend.partitions.replicas,
             totals: Arc::default(),
         }
     }
@@ -74,6 +78,11 @@ impl Events {
     pub(crate) fn backlog(&self) -> usize {
         let led = self.groups.list().into_iter().filter(|group| group.leadership().leads);
         led.map(|group| read(&group, State::backlog)).sum()
+    }
+
+    fn group_of(&self, bucket: &Bucket) -> Option<GroupId> {
+        let (resource, catalog) = (resource_of(bucket), &self.internal.catalog);
+        catalog.read(|c| c.resource(&resource)?.partitions.first().copied()).map(GroupId)
     }
 
     fn led(&self, id: GroupId) -> Option<Arc<Group>> {
@@ -112,6 +121,12 @@ fn resource_of(bucket: &Bucket) -> ResourceKey {
         // No queue, topic or stream can have this name.
         name: "s3:events".to_owned(),
     }
+}
+
+/// The command that creates that resource, unless it exists.
+fn new_group(bucket: &Bucket, replicas: u32) -> CreateResource {
+    let key = Some(resource_of(bucket));
+    CreateResource { key, partitions: 1, replicas, ..CreateResource::default() }
 }
 
 pub(crate) fn rules_of(bucket: &Bucket) -> Vec<Rule> {

@@ -22,6 +22,7 @@ use raft::machine::events::Entry;
 use raft::planted::{Bug, planted};
 use raft::types::{GroupId, Millis};
 
+use super::uploads::OwnUpload;
 use super::{Events, api_error, completed, place_of, read, record_of};
 
 /// The intents of a group that are settled at once.
@@ -78,9 +79,31 @@ impl Settler {
     async fn settle(&self, group: GroupId, number: u64, intent: &Entry) -> Result<(), ApiError> {
         // An outage costs no log entry, and uses up no look.
         self.0.store.ready(place_of(&intent.event).0).await?;
-        let commit = self.look_at_object(group, number, intent).await?;
+        let commit = match OwnUpload::of(&intent.event) {
+            Some(upload) => {
+                let looks_again = self.look_at_upload(&upload, intent.looks).await;
+                Commit { looks_again, ..Commit::default() }
+            }
+            None => self.look_at_object(group, number, intent).await?,
+        };
         let commit = Commit { intents: vec![number], settles: true, ..commit };
         self.0.send(group, EventsOp::Commit(commit)).await.map_err(api_error)
+    }
+
+    /// Aborts an upload. Returns whether its intent needs another look.
+    async fn look_at_upload(&self, upload: &OwnUpload, earlier_looks: u32) -> bool {
+        // A lease also ends while its group has no leader. A live writer renews it after that.
+        if earlier_looks == 0 {
+            return true;
+        }
+        match self.0.abort(upload).await {
+            Ok(()) => false,
+            Err(_) if earlier_looks < LOOKS_MAX => true,
+            Err(error) => {
+                tracing::warn!(%error, "cannot abort an abandoned multipart upload");
+                false
+            }
+        }
     }
 
     async fn look_at_object(
