@@ -139,11 +139,12 @@ impl Change {
         let summary = format!("{done} of {selected} messages {}", outcome(wanted, self.dry_run));
         let exit = if done > 0 { Exit::Partial } else { Exit::Other };
         let others = (done < selected).then(|| "see the receipts of the others".to_owned());
-        // A script may purge the queue after a success, which would delete these messages.
+        // A script may delete the queue after a success, which would lose these messages.
         let is_in_transit =
             |it: &&Entry| it.receipt.outcome == Outcome::Moved && it.receipt.reason.is_some();
         let late = entries.iter().filter(is_in_transit).count();
-        let late = (late > 0).then(|| format!("{late} still in transit, so do not purge yet"));
+        let late =
+            (late > 0).then(|| format!("{late} still in transit, so do not delete the queue"));
         let gaps = |gap: Option<String>| {
             gap.or(others).into_iter().chain(late).reduce(|a, b| format!("{a}; {b}"))
         };

@@ -40,6 +40,12 @@ impl<E: prost::Message + Default, const TABLE: u8> Outbox<E, TABLE> {
         Outbox { count, saved: count, ..Outbox::default() }
     }
 
+    /// An outbox with the entries that `keep` returns, under their numbers. No cut has them yet.
+    pub(crate) fn filtered(&self, keep: impl Fn(&E) -> Option<E>) -> Self {
+        let entries = self.iter().filter_map(|(number, entry)| Some((number, keep(entry)?)));
+        Outbox { count: self.count, entries: entries.collect(), ..Outbox::default() }
+    }
+
     /// How many entries there have been.
     pub(crate) fn count(&self) -> u64 {
         self.count

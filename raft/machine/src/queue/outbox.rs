@@ -83,6 +83,20 @@ impl Outbox {
         Outbox { entries: base::Outbox::after(count), ..Outbox::default() }
     }
 
+    /// What a purge leaves: the redriven messages, which then never come back.
+    pub(super) fn redriven(&self) -> Outbox {
+        let entries = self.entries.filtered(|entry| {
+            entry.redriven.is_some().then(|| OutboxRecord { deleted: true, ..entry.clone() })
+        });
+        let by_sequence = entries.iter().map(|(number, entry)| (entry.sequence, number)).collect();
+        Outbox { entries, by_sequence, edited_bytes: self.edited_bytes }
+    }
+
+    /// The sequences of the messages in transit, in ascending order.
+    pub(super) fn sequences(&self) -> Vec<u64> {
+        self.by_sequence.keys().copied().collect()
+    }
+
     /// The number of entries ever added.
     pub(super) fn count(&self) -> u64 {
         self.entries.count()

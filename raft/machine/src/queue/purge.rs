@@ -1,9 +1,10 @@
 //! Purge: removes all messages and deduplication ids.
+//!
+//! Redriven messages in transit stay, because their redrive has been reported as done.
 
 use raft_types::Millis;
 
 use super::backlog::Backlog;
-use super::outbox::Outbox;
 use super::{ApplyContext, Queue};
 use crate::command::queue::{Outcome, Outcomes, Purge, QueueAnswer};
 
@@ -19,8 +20,15 @@ impl Queue {
             self.last_purge = Some(context.now);
             let mut empty = Backlog::new(self.settings.fifo);
             empty.last_turn = self.backlog.last_turn;
-            empty.outbox = Outbox::after(self.backlog.outbox.count());
-            // Nothing here takes longer the more there is, and neither does the next cut.
+            empty.outbox = self.backlog.outbox.redriven();
+            for sequence in empty.outbox.sequences() {
+                if let Some(message) = self.backlog.get(sequence) {
+                    let mut message = message.into_owned();
+                    message.touched = false;
+                    empty.add(sequence, message);
+                }
+            }
+            // Only the outbox makes this take longer, and the next cut. The backlog does not.
             let purged = std::mem::replace(&mut self.backlog, empty);
             self.garbage.add(purged);
             self.garbage.add(self.deduplication.clear());

@@ -173,7 +173,7 @@ impl Queue {
         delta
     }
 
-    /// Everything, as after a purge: all messages came since.
+    /// Everything, as after a purge: all messages count as new.
     fn cut_whole(&mut self) -> (Delta, DeferredRows) {
         let mut later = self.invocations.take_whole();
         later.append(self.deduplication.take_whole());

@@ -25,7 +25,7 @@ const ARRIVAL_WAIT: Duration = Duration::from_secs(3);
 const FIRST_PAUSE: Duration = Duration::from_millis(5);
 
 const IN_TRANSIT: &str = "The message is still in transit: its destination is full or unavailable. \
-    It counts as in flight here until it arrives. Do not purge or delete this queue before then.";
+    It counts as in flight here until it arrives. Do not delete this queue before then.";
 const RETURNED: &str = "The destination was deleted, so the message is still here.";
 const OUTBOX_FULL: &str = "Too many messages wait to leave this queue. \
     Check their destinations with `millrace queue why`, then retry.";
@@ -70,7 +70,7 @@ impl Share<'_> {
         Ok(self.items.iter().map(|item| item.position).zip(receipts).collect())
     }
 
-    /// A purge also empties the outbox. So callers who purge the rest must know what has arrived.
+    /// Deleting a queue also deletes its outbox. So callers must know what has arrived.
     async fn await_arrivals(&self, receipts: &mut [Receipt]) -> Result<()> {
         let mut moving: Vec<_> = self.items.iter().zip(receipts).collect();
         moving.retain(|(_, receipt)| receipt.outcome == Outcome::Moved);
