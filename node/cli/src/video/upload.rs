@@ -130,7 +130,7 @@ impl Upload<'_> {
                 }
             }
         }
-        // After a clean end, the stream stores the same fragments again. So it must come last.
+        // A clean end lets the stream store the same fragments again, at another time.
         let _ = body.unbounded_send(Bytes::new());
         let end = async { while next(&mut response, &mut lines).await.is_ok() {} };
         let _ = timeout(SILENCE_MAX, end).await;

@@ -239,8 +239,10 @@ def change_of_connection(owner):
     equal(kinds(first), [*STORED, "BUFFERING"])
     equal(new.send(header(), *sent, b"").acks()[2], first[2])
     equal(stream.contents(), sent)
-    # After a clean end, the same bytes are new fragments.
+    # After a clean end, the same bytes are new fragments only at another time.
     Producer(stream).send(header(), sent[1], b"").acks()
+    equal(stream.contents(), sent)
+    Producer(stream, {"x-amzn-fragment-timecode-type": "RELATIVE"}).send(header(), sent[1], b"").acks()
     equal(stream.contents(), [*sent, sent[1]])
 
 

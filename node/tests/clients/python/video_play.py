@@ -138,7 +138,8 @@ def gaps_close_and_codec_data_may_change(cluster):
 def selections_and_their_options(cluster):
     """A range includes both ends, and a recording that was sent twice counts once."""
     stream = Stream(cluster.video, clip())
-    again = stream.put(clip())
+    # The same bytes would count as a resend.
+    again = stream.put(clip(options=("-vf", "hflip")))
     equal(numbers(stream.playlist()), stream.numbers)
     equal(stream.clip(start=0.001), stream.clip(start=1, end=2))
     equal(len(probe(stream.clip(start=1, end=2))[0]), 20)

@@ -1,8 +1,9 @@
 //! Recognizes retried commands and resent fragments.
 //!
 //! A producer whose connection breaks resends what it has not seen acknowledged. A node that dies
-//! cannot report the break, so every connection counts as broken until it has ended cleanly. After
-//! that, the same bytes are a new fragment: people send one file again and again.
+//! cannot report the break, so every connection counts as broken until it has ended cleanly. Even
+//! then its last acknowledgements may be lost, so the same bytes at the same producer time are a
+//! resend. At another time they are a new fragment: people send one file again and again.
 
 use std::collections::BTreeSet;
 
@@ -42,6 +43,8 @@ pub(super) struct Receipt {
     /// The time of that end.
     #[prost(uint64, tag = "8")]
     ended_ms: u64,
+    #[prost(uint64, tag = "9")]
+    producer_ms: u64,
 }
 
 impl Receipt {
@@ -65,7 +68,8 @@ impl Video {
         let earlier = self.newest_receipts().find(|earlier| {
             earlier.digest == close.digest
                 && earlier.connection != close.connection
-                && !earlier.ended_before(close)
+                && (earlier.producer_ms == close.fragment.producer_ms
+                    || !earlier.ended_before(close))
                 && earlier.server_ms >= since_ms.max(self.meta.settings.kept_since_ms)
                 && !planted(Bug::FragmentStoredTwice)
         });
@@ -78,6 +82,7 @@ impl Video {
             resumes: earlier.map(|earlier| earlier.connection),
             ended: None,
             ended_ms: 0,
+            producer_ms: close.fragment.producer_ms,
         }
     }
 

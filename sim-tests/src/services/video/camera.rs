@@ -24,8 +24,9 @@ use crate::services::{Context, pause};
 const FRAGMENTS_MIN: usize = 10;
 /// The camera stops filming while this many fragments are not acknowledged.
 const BUFFER_MAX: usize = 8;
-/// After a clean end, equal bytes are a new fragment. A stream tells a straggling older connection
-/// from a new one by the clock. So no request ends cleanly this soon after an unanswered one.
+/// After a clean end, equal bytes at another producer time are a new fragment. A stream tells a
+/// straggling older connection from a new one by the clock. So no request ends cleanly this soon
+/// after an unanswered one.
 const AMBIGUOUS: Duration = Duration::from_secs(2);
 
 /// Records until the load ends and every fragment is acknowledged.

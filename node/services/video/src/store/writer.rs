@@ -152,7 +152,7 @@ impl Writer {
         })
     }
 
-    /// Records a clean end: the producer has all acknowledgements, and will resend nothing.
+    /// Records a clean end: the body is complete, and all acknowledgements were sent.
     pub(crate) async fn end(&self) -> Result<()> {
         match self.connection {
             Some(connection) => self.store.execute(VideoOp::End(connection), None).await.map(drop),
