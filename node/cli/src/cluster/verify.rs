@@ -1,7 +1,7 @@
 //! `millrace cluster verify`: makes leaders compare the states of their groups' replicas, and
-//! reports differences.
+//! reports differences. A group whose leader changes meanwhile is compared again.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use anyhow::Context;
@@ -10,16 +10,32 @@ use node_cluster::admin::pb::admin_client::AdminClient as Stub;
 use raft::env::Env;
 use serde_json::json;
 use tokio::time::Instant;
+use tonic::Code;
 
 use super::admin_client::{AdminClient, said};
 use crate::Output;
 
-/// How long a replica may be behind its leader.
+/// How long a group may lack a leader, or a replica be behind its leader.
 const TIMEOUT: Duration = Duration::from_secs(60);
+/// How often new passes extend that time.
+const EXTENSIONS_MAX: usize = 10;
 /// The interval between polls of the replicas.
 const POLL_INTERVAL: Duration = Duration::from_millis(300);
 /// Groups that are compared at the same time.
 const GROUPS_AT_A_TIME: usize = 8;
+
+/// The groups without a result, each with its leader's pass or the reason why it has none.
+type Pending = BTreeMap<u64, Result<pb::Verified, String>>;
+
+/// The results so far.
+#[derive(Default)]
+struct Findings {
+    compared: usize,
+    parked: usize,
+    differences: BTreeSet<String>,
+    /// What the pending groups wait for.
+    waiting: Vec<String>,
+}
 
 /// Compares the groups of a queue, named `account/region/name` or just by its name, or all groups.
 ///
@@ -31,33 +47,32 @@ pub(super) async fn verify(
     queue: Option<&str>,
     output: Output,
 ) -> anyhow::Result<()> {
-    let status = client.status().await?;
+    let mut status = client.status().await?;
     let is_meant = |group: &&pb::Group| match (queue, &group.queue) {
         (None, _) => true,
         (Some(wanted), Some(name)) => name == wanted || name.ends_with(&format!("/{wanted}")),
         (Some(_), None) => false,
     };
     let meant = status.groups.iter().filter(is_meant);
-    let (parked, groups): (Vec<&pb::Group>, Vec<&pb::Group>) = meant.partition(|g| g.parked);
-    anyhow::ensure!(
-        !groups.is_empty() || !parked.is_empty(),
-        "there is no queue {}",
-        queue.unwrap_or_default()
-    );
-    let mut passes = BTreeMap::new();
-    let mut failures = Vec::new();
-    for some in groups.chunks(GROUPS_AT_A_TIME) {
-        let walks = some.iter().map(|group| walk(env, &status, group));
-        for (group, walked) in some.iter().zip(futures::future::join_all(walks).await) {
-            match walked {
-                Ok(pass) => drop(passes.insert(group.id, pass)),
-                Err(error) => failures.push(format!("group {}: {error:#}", group.id)),
-            }
+    let mut pending: Pending =
+        meant.map(|group| (group.id, Err("it was not compared".to_owned()))).collect();
+    anyhow::ensure!(!pending.is_empty(), "there is no queue {}", queue.unwrap_or_default());
+    let (mut findings, mut extensions, mut since) = (Findings::default(), 0, Instant::now());
+    loop {
+        let has_new_pass = make_passes(env, &status, &mut pending).await?;
+        if extensions == 0 || (has_new_pass && extensions < EXTENSIONS_MAX) {
+            (extensions, since) = (extensions + 1, Instant::now());
         }
+        status = client.status().await?;
+        pending = findings.judge(&status, pending);
+        if pending.is_empty() || since.elapsed() > TIMEOUT {
+            break;
+        }
+        tokio::time::sleep(POLL_INTERVAL).await;
     }
-    failures.extend(await_equal(client, &passes).await?);
+    let Findings { compared: groups, parked, differences, waiting } = findings;
+    let failures = Vec::from_iter(differences.into_iter().chain(waiting));
     anyhow::ensure!(failures.is_empty(), "{}", failures.join("\n"));
-    let (groups, parked) = (passes.len(), parked.len());
     match output {
         Output::Json => println!("{}", json!({ "groups": groups, "parked": parked })),
         Output::Table => {
@@ -70,7 +85,41 @@ pub(super) async fn verify(
     Ok(())
 }
 
-/// Makes a group's leader walk its state.
+/// Gets a pass for each pending group that has none from its present leader. Returns whether there
+/// is a new one.
+async fn make_passes(
+    env: &Env,
+    status: &pb::ClusterStatus,
+    pending: &mut Pending,
+) -> anyhow::Result<bool> {
+    let needs_pass = |group: &&pb::Group| match pending.get(&group.id) {
+        Some(Ok(pass)) => group.leader.is_some_and(|leader| leader != pass.node),
+        Some(Err(_)) => true,
+        None => false,
+    };
+    let open = status.groups.iter().filter(|group| !group.parked);
+    let groups: Vec<&pb::Group> = open.filter(needs_pass).collect();
+    let mut has_new_pass = false;
+    for some in groups.chunks(GROUPS_AT_A_TIME) {
+        let walks = some.iter().map(|group| walk(env, status, group));
+        for (group, walked) in some.iter().zip(futures::future::join_all(walks).await) {
+            let walked = walked.map_err(|error| error.downcast::<tonic::Status>());
+            let pass = match walked {
+                Ok(pass) => Ok(pass),
+                Err(Ok(denial)) if denial.code() == Code::PermissionDenied => {
+                    return Err(said(denial));
+                }
+                Err(Ok(answer)) => Err(said(answer).to_string()),
+                Err(Err(error)) => Err(format!("{error:#}")),
+            };
+            has_new_pass |= pass.is_ok();
+            pending.insert(group.id, pass);
+        }
+    }
+    Ok(has_new_pass)
+}
+
+/// Makes a group's leader walk its state. The leader's own error is a [`tonic::Status`].
 async fn walk(
     env: &Env,
     status: &pb::ClusterStatus,
@@ -83,39 +132,51 @@ async fn walk(
     let channel = channel.with_context(|| format!("its leader, node {leader}, is unreachable"))?;
     let request = pb::VerifyRequest { group: group.id };
     let reply = Stub::new(channel).verify(request).await;
-    Ok(reply.map_err(said)?.into_inner())
+    Ok(reply?.into_inner())
 }
 
-/// Waits until all replicas have compared their state with their leader's. Returns the problems
-/// found.
-async fn await_equal(
-    client: &mut AdminClient,
-    passes: &BTreeMap<u64, pb::Verified>,
-) -> anyhow::Result<Vec<String>> {
-    let begun = Instant::now();
-    loop {
-        let status = client.status().await?;
-        let (mut wrong, mut waiting) = (Vec::new(), Vec::new());
+impl Findings {
+    /// Takes the results that the replicas report. Returns the groups that are still pending, which
+    /// a deleted one is not.
+    fn judge(&mut self, status: &pb::ClusterStatus, mut pending: Pending) -> Pending {
+        let mut left = Pending::new();
+        self.waiting.clear();
         for group in &status.groups {
-            let Some(pass) = passes.get(&group.id) else {
+            let Some(pass) = pending.remove(&group.id) else {
                 continue;
             };
-            for node in &group.replicas {
-                let found = group.verified.iter().find(|verified| verified.node == *node);
-                let name = || format!("group {} on node {node}", group.id);
-                match found {
-                    Some(found) if found.pass == pass.pass && found.unequal > 0 => {
-                        wrong.push(format!("{} differs: {}", name(), found.divergence));
-                    }
-                    Some(found) if found.pass == pass.pass && found.equal == pass.slices => {}
-                    _ => waiting.push(format!("{} was not compared", name())),
-                }
+            let (differences, waiting) = match &pass {
+                Ok(pass) => compare(group, pass),
+                Err(reason) => (Vec::new(), vec![format!("group {}: {reason}", group.id)]),
+            };
+            // A later pass may have another leader, so it does not undo a difference.
+            self.differences.extend(differences);
+            if waiting.is_empty() {
+                self.compared += 1;
+            } else if group.parked {
+                self.parked += 1;
+            } else {
+                self.waiting.extend(waiting);
+                left.insert(group.id, pass);
             }
         }
-        if waiting.is_empty() || begun.elapsed() > TIMEOUT {
-            wrong.extend(waiting);
-            return Ok(wrong);
-        }
-        tokio::time::sleep(POLL_INTERVAL).await;
+        left
     }
+}
+
+/// The replicas that differ from their leader's pass, and those that have not finished it.
+fn compare(group: &pb::Group, pass: &pb::Verified) -> (Vec<String>, Vec<String>) {
+    let (mut differences, mut waiting) = (Vec::new(), Vec::new());
+    for node in &group.replicas {
+        let found = group.verified.iter().find(|verified| verified.node == *node);
+        let name = || format!("group {} on node {node}", group.id);
+        match found {
+            Some(found) if found.pass == pass.pass && found.unequal > 0 => {
+                differences.push(format!("{} differs: {}", name(), found.divergence));
+            }
+            Some(found) if found.pass == pass.pass && found.equal == pass.slices => {}
+            _ => waiting.push(format!("{} was not compared", name())),
+        }
+    }
+    (differences, waiting)
 }
