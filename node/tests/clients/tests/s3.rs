@@ -1,6 +1,6 @@
 //! The S3 gateway with boto3: on both kinds of store, and on one that misbehaves.
 
-use harness::{Cluster, Dev, Load, Ports, root};
+use harness::{Cluster, Dev, Load, Ports, millrace_command, root, run};
 
 use crate::tools::seaweed::Seaweed;
 use crate::tools::{pass_enforcing, run_script, venv};
@@ -43,4 +43,14 @@ fn on_a_store_that_misbehaves() {
     let mut script = venv::script("s3_faults.py");
     script.env("STORE_PORT", ports.address(0).port().to_string());
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
+}
+
+#[test]
+fn behind_a_faulty_network_and_with_a_killed_node() {
+    Load::Busy.reserve();
+    let (store, ports) = (Seaweed::start(), Ports::reserve().unwrap());
+    let mut script = venv::script("store_faults.py");
+    script.envs(store.variables()).arg(millrace_command().get_program());
+    script.arg(ports.address(0).port().to_string());
+    run(&mut script).unwrap_or_else(|failure| panic!("{failure}"));
 }
