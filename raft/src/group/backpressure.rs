@@ -64,8 +64,8 @@ pub(super) struct Backpressure {
     log: GroupLog,
     /// Set once openraft has started.
     metrics: OnceLock<Metrics>,
-    /// The size of each full follower's replica, from its last reply.
-    follower_bytes: Mutex<BTreeMap<NodeId, u64>>,
+    /// The size of each full follower's replica and the end of its log, from its last reply.
+    followers: Mutex<BTreeMap<NodeId, (u64, LogIndex)>>,
     laggards: Mutex<Laggards>,
     /// A full follower needs a snapshot, which openraft sends only in place of purged entries.
     wants_purge: AtomicBool,
@@ -87,7 +87,7 @@ impl Backpressure {
             replica: replica.clone(),
             log: log.clone(),
             metrics: OnceLock::new(),
-            follower_bytes: Mutex::default(),
+            followers: Mutex::default(),
             laggards: Mutex::default(),
             wants_purge: AtomicBool::new(false),
             parking_end: AtomicU64::new(0),
@@ -110,10 +110,10 @@ impl Backpressure {
     }
 
     /// Records a follower's [`Backpressure::bytes_if_full`].
-    pub(super) fn note_reply(&self, follower: NodeId, bytes: Option<u64>) {
-        let mut known = self.follower_bytes.lock();
+    pub(super) fn note_reply(&self, follower: NodeId, bytes: Option<u64>, log_end: LogIndex) {
+        let mut known = self.followers.lock();
         match bytes {
-            Some(bytes) => known.insert(follower, bytes),
+            Some(bytes) => known.insert(follower, (bytes, log_end)),
             None => known.remove(&follower),
         };
     }
@@ -123,6 +123,8 @@ impl Backpressure {
         let Some(mut catch_up) = self.catch_up(follower) else {
             return false;
         };
+        // A new leader probes from the middle of its log, which the follower may have already.
+        let first = self.followers.lock().get(&follower).map_or(first, |(_, end)| first.max(*end));
         let all = self.log.bytes_since_purge();
         catch_up.bytes = all.saturating_sub(self.log.bytes_before(first));
         if catch_up.needs_snapshot() {
@@ -152,7 +154,7 @@ impl Backpressure {
         let free_bytes = self.shortages.free_bytes_if_full(follower);
         let free_bytes = free_bytes.filter(|_| self.group != GroupId::CATALOG)?;
         let leader_bytes = self.replica.read(Machine::stored_bytes);
-        let follower_bytes = self.follower_bytes.lock().get(&follower).copied();
+        let follower_bytes = self.followers.lock().get(&follower).map(|(bytes, _)| *bytes);
         let is_parking = self.parking_end.load(Ordering::Relaxed) == self.log.range().end;
         Some(CatchUp {
             bytes: leader_bytes,

@@ -67,7 +67,13 @@ impl Group {
         self.check_epoch(append.vote.as_ref().map(|vote| vote.term))?;
         let bytes: usize = append.entries.iter().map(|entry| entry.len()).sum();
         if bytes > 0 && !self.backpressure.log_takes(bytes) {
-            return Err(io::ErrorKind::StorageFull.into());
+            // A new leader probes with entries that this log has already. They take no space.
+            let first = append.previous.as_ref().map_or(0, |previous| previous.index + 1);
+            let known = self.log.range().end.saturating_sub(first) as usize;
+            let new: usize = append.entries.iter().skip(known).map(|entry| entry.len()).sum();
+            if new > 0 && !self.backpressure.log_takes(new) {
+                return Err(io::ErrorKind::StorageFull.into());
+            }
         }
         let deferrable = append.deferrable;
         let request = wire::append_from(append)?;
@@ -90,8 +96,10 @@ impl Group {
             (Some(heartbeat), Ok(_)) => self.follow(heartbeat, leader),
             _ => 0,
         };
+        let bytes_if_full = self.backpressure.bytes_if_full();
         Ok(Body::AppendReply(pb::AppendReply {
-            bytes_if_full: self.backpressure.bytes_if_full(),
+            bytes_if_full,
+            log_end: bytes_if_full.map_or(0, |_| self.log.range().end),
             ..wire::append_reply_to(&result, epoch, deferrable)
         }))
     }

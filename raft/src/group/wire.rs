@@ -68,7 +68,7 @@ pub(crate) fn append_reply_to(
         Err(StreamAppendError::Conflict(at)) => (Kind::Conflict, Some(log_id_to(at)), None),
         Err(StreamAppendError::HigherVote(vote)) => (Kind::HigherVote, None, Some(vote_to(vote))),
     };
-    pb::AppendReply { kind: kind.into(), log_id, vote, epoch, deferrable, bytes_if_full: None }
+    pb::AppendReply { kind: kind.into(), log_id, vote, epoch, deferrable, ..Default::default() }
 }
 
 pub(crate) fn append_reply_from(
