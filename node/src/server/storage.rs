@@ -44,7 +44,7 @@ pub(super) struct Storage {
 impl Storage {
     pub(super) fn wal(&self, wrong: &mut ConfigErrors) -> WalOptions {
         let segment_bytes = wrong.within("--segment-bytes", self.segment_bytes, SEGMENT_BYTES);
-        WalOptions { segment_bytes, ..WalOptions::default() }
+        WalOptions { segment_bytes, headroom_bytes: segment_bytes / 2, ..WalOptions::default() }
     }
 
     pub(super) fn checkpoint_bytes(&self, wrong: &mut ConfigErrors) -> u64 {

@@ -34,8 +34,8 @@ pub struct Replica {
     opened_with: u64,
     checkpointed: AtomicU64,
     checkpoints_under_way: AtomicUsize,
-    /// Until when no checkpoint is tried, because there was no space for one.
-    no_space_until: Mutex<Option<Instant>>,
+    /// Until when no checkpoint is tried because one found no space, and the stored bytes then.
+    no_space_until: Mutex<Option<(Instant, u64)>>,
     no_space_times: AtomicU32,
     /// Whether this node followed when it last asked for a checkpoint.
     follows: AtomicBool,
@@ -281,7 +281,8 @@ impl Replica {
     pub(in crate::group) fn pause_for_space(&self) {
         let times = self.no_space_times.fetch_add(1, Ordering::Relaxed);
         let pause = NO_SPACE.pause(times);
-        *self.no_space_until.lock() = Some(Instant::now() + pause);
+        let bytes = self.read(Machine::stored_bytes);
+        *self.no_space_until.lock() = Some((Instant::now() + pause, bytes));
     }
 
     /// Changes from before the last cut that no checkpoint has. Only the store's writer uses them.
@@ -289,9 +290,12 @@ impl Replica {
         self.unwritten.lock()
     }
 
-    /// Whether a checkpoint may be tried.
+    /// Whether a checkpoint may be tried. The pause ends early once half of the data has gone.
     pub(in crate::group) fn may_have_space(&self) -> bool {
-        self.no_space_until.lock().is_none_or(|until| Instant::now() >= until)
+        let pause = *self.no_space_until.lock();
+        pause.is_none_or(|(until, bytes)| {
+            Instant::now() >= until || self.read(Machine::stored_bytes) < bytes / 2
+        })
     }
 
     /// Notes this node's role, before it asks for a checkpoint.

@@ -96,7 +96,8 @@ impl Wal {
         ));
         shared.seals.sealed(directory.sealed());
         let mut allocator = directory.allocator();
-        let allocator = env.workers.run("wal-spares", Box::new(move || allocator.step()));
+        let headroom = shared.options.headroom_bytes;
+        let allocator = env.workers.run("wal-spares", Box::new(move || allocator.step(headroom)));
         allocator.wake();
         let mut writer = Writer::new(
             shared.clone(),

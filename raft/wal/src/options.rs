@@ -14,6 +14,8 @@ pub struct WalOptions {
     pub segment_bytes: u64,
     /// With more segments than this in use, [`Wal::pressure`](super::Wal::pressure) names groups.
     pub live_segments_budget: usize,
+    /// A new segment must leave this much of the disk free, for the checkpoints that purge the log.
+    pub headroom_bytes: u64,
     /// Recent entries kept in memory for one group. Entries that are not durable yet come on top.
     pub group_cache_bytes: usize,
     /// Recent entries kept in memory for all groups.
@@ -65,6 +67,7 @@ impl Default for WalOptions {
         WalOptions {
             segment_bytes: 64 * MIB as u64,
             live_segments_budget: 16,
+            headroom_bytes: 0,
             group_cache_bytes: 8 * MIB,
             node_cache_bytes: 64 * MIB,
             queue_bytes_max: 64 * MIB,

@@ -116,8 +116,8 @@ impl SpareAllocator {
         SpareAllocator { spares, disk, directory, segment_bytes, next_name }
     }
 
-    /// Makes a file, if one is wanted.
-    pub(super) fn step(&mut self) {
+    /// Makes a file, if one is wanted and `headroom_bytes` stay free beside it.
+    pub(super) fn step(&mut self, headroom_bytes: u64) {
         let spares = self.spares.clone();
         let has_ended = spares.has_ended.lock();
         if *has_ended || spares.failure().is_some() {
@@ -127,7 +127,7 @@ impl SpareAllocator {
             self.spares.set_disk_full(false);
             return;
         }
-        match self.make() {
+        match self.make(headroom_bytes) {
             Ok(file) => {
                 spares.set_disk_full(false);
                 spares.add(file);
@@ -137,13 +137,14 @@ impl SpareAllocator {
         }
     }
 
-    fn make(&mut self) -> Result<FreeFile, WalError> {
+    fn make(&mut self, headroom_bytes: u64) -> Result<FreeFile, WalError> {
         let new = self.directory.join(format!("{:08}.{NEW_SUFFIX}", self.next_name));
         self.next_name += 1;
         let (path, bytes) = (new.with_extension(SPARE_SUFFIX), self.segment_bytes);
         let file = self.disk.open(&new, true);
         let file = file.map_err(|error| WalError::io("create", &new, error))?;
-        let reserved = file.reserve(bytes).and_then(|()| file.sync_data());
+        let fits = if headroom_bytes > 0 { file.allocate(bytes + headroom_bytes) } else { Ok(()) };
+        let reserved = fits.and_then(|()| file.reserve(bytes)).and_then(|()| file.sync_data());
         if let Err(error) = reserved.and_then(|()| self.disk.rename(&new, &path)) {
             if is_no_space(&error) {
                 let removed = self.disk.remove_file(&new);
