@@ -7,7 +7,7 @@ mod progress;
 mod target;
 mod view;
 
-pub use progress::{Progress, StreamReader};
+pub use progress::{Progress, StreamReader, missed_records};
 pub use target::target;
 pub use view::{SHARD_BYTES_PER_SECOND, SHARD_RECORDS_PER_SECOND};
 pub use view::{Stream, StreamView, StreamViewExt, encryption, range_of, stream_key};

@@ -25,3 +25,13 @@ pub struct Progress {
     /// The reader needs no record that arrived earlier. 0 if that time is unknown.
     pub since_ms: u64,
 }
+
+/// The records that a reader has missed if it asked for the index `from`, and got `first`.
+///
+/// A recovery or a restore leaves whole steps of indexes unused. The reader may also have been
+/// ahead of the state that was restored, which makes the gap a little less than a step.
+pub fn missed_records(from: u64, first: u64) -> u64 {
+    const RECOVERY_STEP: u64 = 1 << 40;
+    let gap = first.saturating_sub(from) % RECOVERY_STEP;
+    if gap < RECOVERY_STEP / 2 { gap } else { 0 }
+}

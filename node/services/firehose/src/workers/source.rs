@@ -16,7 +16,7 @@ use node_core::access::Requester;
 use node_core::routing::catalog::{CatalogView, Partition, View};
 use node_core::service::Backend;
 use node_core::workers::frame::{Need, Turn, Worker};
-use node_streams::{Progress, StreamReader};
+use node_streams::{Progress, StreamReader, missed_records};
 use raft::command::buffer::{Entries, Import, Stage};
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType, ShardPhase, ShardRecord};
 use raft::command::shard::{self, ReadRecords, RecordEntry, ShardOp};
@@ -33,8 +33,6 @@ use crate::{inlet, label, stored};
 
 /// The pause between polls that reach the end of all shards. AWS also polls once a second.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
-/// A recovery of a shard leaves a multiple of this many indexes unused.
-const RECOVERY_STEP: u64 = 1 << 40;
 const READ_BYTES: usize = 2 << 20;
 const READ_RECORDS: u32 = 10_000;
 
@@ -134,7 +132,7 @@ impl Source {
             return Err(interrupted());
         };
         let first = read.records.first().map_or(read.next, |record| record.index);
-        let missed = first.saturating_sub(question.from) % RECOVERY_STEP;
+        let missed = missed_records(question.from, first);
         if missed > 0 {
             // A record that waits for no stage moves the position, so the gap counts once.
             let nothing = label::entry(Stage::mark([]), "", Record::default());

@@ -10,6 +10,7 @@ use api_kinesis::ShardId;
 use futures::future::join_all;
 use node_core::routing::catalog::Partition;
 use node_core::workers::frame::Held;
+use node_streams::missed_records;
 use raft::command::catalog::ShardRecord;
 use raft::command::shard::{ReadRecords, Records};
 use raft::env::Backoff;
@@ -151,7 +152,7 @@ impl Reader<'_> {
     /// Notes that the round has seen all records of a read before `next`.
     fn advance(&mut self, round: &mut Round, from: u64, read: &Records, next: u64) {
         let span = read.span.unwrap_or_default();
-        if from > 0 && span.first > from {
+        if from > 0 && missed_records(from, span.first) > 0 {
             let shard = ShardId(self.shard.number);
             self.consumer
                 .status
