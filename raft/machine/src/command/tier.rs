@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use prost::Message as _;
 
-/// Ends an upload: the oldest local blocks are now in an object.
+/// Ends an upload: the oldest local blocks are now in an object. Or declares an object lost.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Tier {
     /// Without blocks, it only uses up its sequence.
@@ -32,6 +32,9 @@ pub(crate) struct Object {
     pub(crate) index_checksum: u32,
     #[prost(bool, tag = "7")]
     pub(crate) is_encrypted: bool,
+    /// An operator has accepted its loss. Reads skip it, and it expires as usual.
+    #[prost(bool, tag = "8")]
+    pub(crate) is_lost: bool,
 }
 
 /// Consecutive numbers and their times: a shard's records, a topic's messages or video's blocks.

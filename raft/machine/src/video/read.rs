@@ -1,6 +1,7 @@
 //! Queries. Each reads at most one block, so the caller lists a long range page by page.
 
 use std::io;
+use std::ops::Range;
 
 use prost::Message as _;
 use raft_types::Millis;
@@ -26,6 +27,8 @@ struct Listing {
     list: List,
     /// A fragment with a part before this block has expired.
     first_block: u64,
+    /// A fragment with a part in one of these ranges is lost.
+    lost: Vec<Range<u64>>,
     resume: Option<u64>,
 }
 
@@ -50,13 +53,16 @@ impl Video {
     fn list(&self, mut list: List, now: Millis) -> Option<Found> {
         list.select = list.select.server_ms(self.kept_since_ms(now)..);
         let pages = self.all_pages().filter_map(|page| Some((page.block, page.bounds.as_ref()?)));
-        let mut pages = pages.filter(|(_, bounds)| bounds.overlaps(&list.select));
+        let lost = self.objects.lost();
+        let mut pages = pages.filter(|(block, bounds)| {
+            bounds.overlaps(&list.select) && block.is_none_or(|block| !is_among(&lost, block))
+        });
         let ((block, _), resume) = match list.is_reverse {
             false => (pages.next()?, pages.next().map(|(_, next)| next.positions.min)),
             true => (pages.next_back()?, pages.next_back().map(|(_, next)| next.positions.max)),
         };
         let first_block = self.block_numbers().start;
-        let listing = Listing { list, first_block, resume };
+        let listing = Listing { list, first_block, lost, resume };
         Some(match block {
             Some(block) => Found::Page(self.block(block)?, listing),
             None => Found::Ready(listing.of(self.open.iter().map(|(_, row)| row))),
@@ -71,6 +77,7 @@ impl Listing {
             header = row.header.as_ref().or(header);
             if self.list.select.overlaps(&Select::only(row))
                 && row.blocks.iter().all(|block| *block >= self.first_block)
+                && !row.blocks.iter().any(|block| is_among(&self.lost, *block))
             {
                 wanted.push((row, header));
             }
@@ -88,6 +95,12 @@ impl Listing {
             ..VideoReply::default()
         }
     }
+}
+
+/// The ranges must be in rising order.
+fn is_among(ranges: &[Range<u64>], number: u64) -> bool {
+    let next = ranges.partition_point(|range| range.end <= number);
+    ranges.get(next).is_some_and(|range| range.start <= number)
 }
 
 impl FromFiles for Found {

@@ -42,13 +42,14 @@ impl Video {
         self.objects.front().map_or(local.start, |object| object.first)..local.end
     }
 
-    /// The block with a number, unless it has expired.
+    /// The block with a number, unless it has expired or is lost.
     pub(super) fn block(&self, number: u64) -> Option<Block> {
         let limits = Limits {
             from: Some(number).filter(|number| self.block_numbers().contains(number))?,
             ..Limits::default()
         };
         let local = self.blocks.get(number).map(Block::Local);
-        local.or_else(|| self.objects.read(limits).map(Block::Remote))
+        let remote = || self.objects.read(limits).filter(|read| read.object_first() <= number);
+        local.or_else(|| remote().map(Block::Remote))
     }
 }

@@ -132,7 +132,11 @@ impl Follower {
                 break;
             };
             if self.position.is_some_and(|next| next < fragment.position) {
-                return Err(StoreError::Expired);
+                // Expiry takes the oldest fragments. Any other gap is a declared loss.
+                let oldest = self.reader.store.first(Select::ALL, 1).await?.pop();
+                if oldest.is_none_or(|oldest| oldest.position >= fragment.position) {
+                    return Err(StoreError::Expired);
+                }
             }
             self.select = Select::ALL.numbers(fragment.number + 1..);
             let document = match self.reader.document(&fragment).await {

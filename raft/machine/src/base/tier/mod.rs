@@ -60,6 +60,14 @@ pub struct ObjectRef {
     pub index_at: u32,
     /// The CRC-32C of its index.
     pub index_checksum: u32,
+    /// The number of its first record, message or block of video.
+    pub first: u64,
+    /// The number after its last one.
+    pub end: u64,
+    /// When the first one arrived.
+    pub oldest: Millis,
+    /// When the last one arrived.
+    pub newest: Millis,
 }
 
 /// A machine whose blocks can go to a bucket.

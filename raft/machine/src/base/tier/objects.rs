@@ -7,6 +7,7 @@ use std::ops::Range;
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::Millis;
 
 use super::{BLOCKS_MAX, ObjectId, ObjectRef};
 use crate::Skip;
@@ -41,6 +42,9 @@ struct Head {
     last_page: u64,
     #[prost(uint64, tag = "4")]
     kept_since_ms: u64,
+    /// No lost object ends after this number.
+    #[prost(uint64, tag = "5")]
+    lost_end: u64,
 }
 
 #[derive(Clone, PartialEq, prost::Message)]
@@ -58,7 +62,41 @@ impl Objects {
     /// Whether an object has expired, or was never accepted and no longer can be. Sequences only
     /// rise, so true is final even on a replica that lags.
     pub fn is_garbage(&self, id: ObjectId) -> bool {
-        id.sequence < self.sequence() && self.from(id.sequence).next().is_none_or(|o| o.id != id)
+        id.sequence < self.sequence() && self.named(id).is_none()
+    }
+
+    /// An object that readers need: it is neither garbage nor lost.
+    pub fn get(&self, id: ObjectId) -> Option<ObjectRef> {
+        self.named(id).filter(|object| !object.is_lost).map(|object| self.refer_to(object))
+    }
+
+    fn named(&self, id: ObjectId) -> Option<&Object> {
+        let found = self.after(move |object| object.sequence < id.sequence).next();
+        found.filter(|object| (object.sequence, object.nonce) == (id.sequence, id.nonce))
+    }
+
+    /// A command that declares an object lost. It cannot be undone.
+    pub fn loss(id: ObjectId) -> Bytes {
+        let ObjectId { sequence, nonce } = id;
+        let object = Object { sequence, nonce, is_lost: true, ..Object::default() };
+        Tier { object, key: Vec::new() }.into_command()
+    }
+
+    /// The numbers of each lost object, in rising order.
+    pub(crate) fn lost(&self) -> Vec<Range<u64>> {
+        let objects = self.find(0, 0).take_while(|object| object.extent.first < self.head.lost_end);
+        objects.filter(|object| object.is_lost).map(|it| it.extent.first..it.extent.end).collect()
+    }
+
+    fn lose(&mut self, id: ObjectId) -> Option<()> {
+        let end = self.named(id)?.extent.end;
+        let (number, at) = self.pages.iter().find_map(|(number, page)| {
+            let at = page.objects.binary_search_by_key(&id.sequence, |object| object.sequence);
+            Some((number, at.ok()?))
+        })?;
+        self.pages.change(number, |page| page.objects[at].is_lost = true);
+        self.head.lost_end = self.head.lost_end.max(end);
+        Some(())
     }
 
     /// A command that turns all unfinished uploads into garbage.
@@ -68,10 +106,10 @@ impl Objects {
         tier.into_command()
     }
 
-    /// The objects from a sequence on.
+    /// The objects from a sequence on, except the lost ones.
     pub fn from(&self, sequence: u64) -> impl Iterator<Item = ObjectRef> {
         let objects = self.after(move |object| object.sequence < sequence);
-        objects.map(|object| self.refer_to(object))
+        objects.filter(|object| !object.is_lost).map(|object| self.refer_to(object))
     }
 
     /// Their number.
@@ -105,6 +143,10 @@ impl Objects {
             key: self.key().filter(|_| object.is_encrypted),
             index_at: object.index_at,
             index_checksum: object.index_checksum,
+            first: object.extent.first,
+            end: object.extent.end,
+            oldest: Millis(object.extent.oldest_ms),
+            newest: Millis(object.extent.newest_ms),
         }
     }
 
@@ -146,6 +188,10 @@ impl Objects {
     /// caller must drop. Blocks that were dropped during the upload do not come back.
     pub(crate) fn commit(&mut self, tier: Tier, local: impl Iterator<Item = Extent>) -> usize {
         let Tier { mut object, key } = tier;
+        if object.is_lost {
+            self.lose(ObjectId { sequence: object.sequence, nonce: object.nonce });
+            return 0;
+        }
         if object.sequence != self.head.sequence {
             return 0;
         }

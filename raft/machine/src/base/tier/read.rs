@@ -41,10 +41,10 @@ enum Step {
 }
 
 impl Objects {
-    /// Begins a read, unless all objects lie before its start.
+    /// Begins a read, unless all objects lie before its start or are lost.
     pub(crate) fn read(&self, mut limits: Limits) -> Option<Box<RemoteRead>> {
         limits.since_ms = limits.since_ms.max(self.kept_since_ms());
-        let object = *self.find(limits.from, limits.since_ms).next()?;
+        let object = *self.find(limits.from, limits.since_ms).find(|it| !it.is_lost)?;
         limits.from = limits.from.max(object.extent.first);
         Some(Box::new(RemoteRead {
             object,
@@ -107,6 +107,11 @@ impl RemoteRead {
             }
         }
         (!chosen.is_empty()).then_some(Step::Blocks(at..at + bytes, chosen))
+    }
+
+    /// The object's first number.
+    pub(crate) fn object_first(&self) -> u64 {
+        self.object.extent.first
     }
 
     /// The number after the object.

@@ -169,6 +169,7 @@ impl Upload {
             index_bytes: index.len() as u32,
             index_checksum: crc32c::crc32c(&index),
             is_encrypted: self.key.is_some(),
+            is_lost: false,
         };
         let key = self.key.filter(|_| self.is_key_new).map_or(Vec::new(), Vec::from);
         (index, Tier { object, key }.into_command())
