@@ -226,6 +226,8 @@ specs! {
     THROTTLING = ErrorSpec::sender("ThrottlingException").query_code("Throttling").common(400);
     /// The server failed; the call may have had its effect.
     INTERNAL_FAILURE = ErrorSpec::sender("InternalFailure").common(500);
+    /// Stored data has no good copy. SDKs do not retry. AWS has no such error.
+    DATA_DAMAGED = ErrorSpec::sender("DataDamaged").common(424).receiver(424);
     /// No majority is reachable in time. SDKs retry.
     SERVICE_UNAVAILABLE = ErrorSpec::sender("ServiceUnavailable").common(503);
 }
@@ -266,6 +268,15 @@ pub fn tier_unavailable() -> ApiError {
         &SERVICE_UNAVAILABLE,
         "The data is in tiered storage, which cannot be read now. If this persists, check the \
          object store and each node's --tier-url.",
+    )
+}
+
+/// [`DATA_DAMAGED`].
+pub fn data_damaged() -> ApiError {
+    ApiError::new(
+        &DATA_DAMAGED,
+        "Stored data is missing or damaged, and the cluster has no good copy. An operator must \
+         put it back or accept the loss. See `millrace status`.",
     )
 }
 

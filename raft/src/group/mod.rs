@@ -98,7 +98,7 @@ pub use replica::Replica;
 pub use shortages::{FreeSpace, Shortage, Shortages};
 pub(crate) use snapshot::Fetches;
 use state_machine::StateMachine;
-pub use tiering::Bucket;
+pub use tiering::{Bucket, DamagedObject, TierHealth};
 use types::TypeConfig;
 pub(crate) use updated::{Unseen, Updated};
 pub use verify::{Pass, Verification};
@@ -221,6 +221,7 @@ impl Group {
     /// [`ProposeError::Stopped`] if intact bytes make no sense: then the replica stops.
     /// [`ProposeError::Busy`] if damage cannot be repaired now, or nothing can read now.
     /// [`ProposeError::Bucket`] if they are tiered, and the bucket fails.
+    /// [`ProposeError::Damaged`] if their object, or their copy on every replica, is damaged.
     pub async fn read_payloads<F: FromFiles>(
         &self,
         mut found: F,
@@ -232,7 +233,10 @@ impl Group {
             return found.read().map_err(|_| ProposeError::Stopped);
         }
         let io = &self.deps.env.io;
-        self.replica.read_files(io, move || found.clone().read()).await
+        match self.replica.read_files(io, move || found.clone().read()).await {
+            Err(ProposeError::Busy) if self.replica.lacks_good_copy() => Err(ProposeError::Damaged),
+            read => read,
+        }
     }
 
     /// The result of comparing this replica's state with its leader's.
@@ -335,6 +339,9 @@ pub enum ProposeError {
     /// A read needs the bucket of tiered storage, which has failed. A retry may succeed.
     #[error("the bucket of tiered storage cannot be read")]
     Bucket,
+    /// A read needs data that has no good copy. It fails until an operator acts.
+    #[error("the data is missing or damaged")]
+    Damaged,
 }
 
 /// The reply to a peer's forwarded command.
@@ -346,6 +353,7 @@ pub fn propose_error_to(error: &ProposeError) -> pb::ProposeError {
         ProposeError::Stopped => (Reason::Stopped, 0),
         ProposeError::Quarantined => (Reason::Quarantined, 0),
         ProposeError::Bucket => (Reason::Bucket, 0),
+        ProposeError::Damaged => (Reason::Damaged, 0),
         // Nodes do not forward such a command. This reason prevents a retry.
         ProposeError::TooLarge => (Reason::Unintelligible, 0),
     };

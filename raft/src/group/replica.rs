@@ -37,6 +37,7 @@ pub struct Replica {
     /// Until when no checkpoint is tried because one found no space, and the stored bytes then.
     no_space_until: Mutex<Option<(Instant, u64)>>,
     no_space_times: AtomicU32,
+    lacks_good_copy: AtomicBool,
     /// Whether this node followed when it last asked for a checkpoint.
     follows: AtomicBool,
     unwritten: Mutex<Unwritten>,
@@ -82,6 +83,7 @@ impl Replica {
             checkpoints_under_way: AtomicUsize::new(0),
             no_space_until: Mutex::new(None),
             no_space_times: AtomicU32::new(0),
+            lacks_good_copy: AtomicBool::new(false),
             follows: AtomicBool::new(false),
             unwritten: Mutex::default(),
             has_ended: AtomicBool::new(false),
@@ -222,6 +224,15 @@ impl Replica {
                 Err(ProposeError::Busy)
             }
         }
+    }
+
+    /// Records whether a failed repair has heard from all replicas, and none had a good copy.
+    pub(crate) fn note_failed_repair(&self, lacks_good_copy: bool) {
+        self.lacks_good_copy.store(lacks_good_copy, Ordering::Relaxed);
+    }
+
+    pub(in crate::group) fn lacks_good_copy(&self) -> bool {
+        self.lacks_good_copy.load(Ordering::Relaxed)
     }
 
     /// Stops the replica because its files are unreadable.

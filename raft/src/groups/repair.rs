@@ -128,14 +128,17 @@ impl Groups {
 /// The first copy of a payload that matches the damaged one.
 async fn good_copy(group: &Group, number: u64, damaged: &Stored) -> Attempt<Bytes> {
     let mut copies = group.copies(number + u64::from(planted(Bug::RepairMisplaced)));
-    let mut reasons = Vec::new();
+    let (mut reasons, mut is_final) = (Vec::new(), true);
     while let Some((node, copy)) = copies.next().await {
+        let code = copy.as_ref().err().map(Status::code);
+        is_final &= matches!(code, Some(Code::DataLoss | Code::OutOfRange));
         match copy {
             Ok(record) if damaged.matches(&record) => return Ok(record),
             Ok(_) => reasons.push(format!("node {node}: its copy differs")),
             Err(status) => reasons.push(format!("node {node}: {}", status.message())),
         }
     }
+    group.replica().note_failed_repair(is_final);
     Err(format!("no good copy of payload {number} ({})", reasons.join("; ")).into())
 }
 

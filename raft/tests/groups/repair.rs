@@ -126,7 +126,7 @@ async fn a_receive_a_snapshot_and_a_comparison_repair_what_they_meet() {
 async fn without_a_good_copy_only_reads_of_that_payload_fail() {
     let cluster = Cluster::start().await;
     (0..3).for_each(|node| cluster.damage(node, 2));
-    assert_eq!(cluster.read(0, 2).await, Err(ProposeError::Busy));
+    assert_eq!(cluster.read(0, 2).await, Err(ProposeError::Damaged));
     assert_eq!(cluster.stats(0).unrepaired, 1);
     cluster.read(0, 3).await.unwrap();
     assert!(cluster.replicas.iter().all(|group| group.fault().is_none()));

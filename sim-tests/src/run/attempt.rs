@@ -98,7 +98,8 @@ fn is_final(status: u16, reply: &Value) -> bool {
     let throttled = reply["__type"]
         .as_str()
         .is_some_and(|code| code.contains("Throttl") || code.contains("ThroughputExceeded"));
-    status < 500 && status != 429 && !throttled
+    // A bucket that lies several times in a row causes 424, which passes when the bucket heals.
+    status < 500 && status != 424 && status != 429 && !throttled
 }
 
 /// One request on a new connection.

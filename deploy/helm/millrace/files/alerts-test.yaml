@@ -437,6 +437,20 @@ tests:
           - labels: ALERTS{alertname="MillraceTieredStorageFails", alertstate="firing", severity="warning", instance="one", operation="upload"}
             value: 1
 
+  - name: a tiered object that stays missing, beside one that was put back at once
+    interval: 1m
+    input_series:
+      - series: millrace_tier_objects_damaged{instance="one"}
+        values: 1x10
+      - series: millrace_tier_objects_damaged{instance="two"}
+        values: 1x2 0x8
+    promql_expr_test:
+      - expr: ALERTS{alertname="MillraceTieredObjectDamaged"}
+        eval_time: 8m
+        exp_samples:
+          - labels: ALERTS{alertname="MillraceTieredObjectDamaged", alertstate="firing", severity="critical", instance="one"}
+            value: 1
+
   - name: a damaged checkpoint that is kept until there is another state
     interval: 1m
     input_series:

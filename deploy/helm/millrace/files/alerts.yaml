@@ -134,6 +134,16 @@ groups:
           description: Without uploads, the disks fill up and writes are throttled. Without reads, consumers of old data get errors and retry. Without cleanup, dead objects stay in the bucket.
           runbook: Search the node's log for `tiered storage has failed`, which gives the reason. Check the object store, the credentials, and that all nodes have the same `--tier-url`. The nodes resume automatically.
 
+      - alert: MillraceTieredObjectDamaged
+        expr: millrace_tier_objects_damaged > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has found {{ $value }} missing or damaged objects of tiered storage"
+          description: The bucket has the only copy of their records. Consumers, delivery streams and replays stop at such an object.
+          runbook: "`millrace status` names the objects and their records. Check `--tier-url` and the bucket's lifecycle rules. `millrace repair-tier BACKUPS` puts the objects back from a backup. With `--accept-loss`, readers skip those that no backup has."
+
       - alert: MillraceElectionStorm
         expr: max(increase(millrace_raft_terms_total[15m])) > 3 * max(millrace_raft_groups)
         for: 15m

@@ -227,6 +227,7 @@ impl Request<'_> {
             RouteError::Unavailable(_) | RouteError::NoSuchGroup(_) => error::service_unavailable(),
             RouteError::Quarantined(_) => error::quarantined(),
             RouteError::Bucket(_) => error::tier_unavailable(),
+            RouteError::Damaged(_) => error::data_damaged(),
             RouteError::TooLarge(_) => self.call.framing.too_large("request", COMMAND_BYTES_MAX),
         }
     }

@@ -22,7 +22,7 @@ node_core::declare_metrics! {
     FAILED: Counter One ["account", "region", "stream"] "millrace_firehose_records_failed_total"
         "Records that went to the error prefix, or that an endpoint rejected as too large.";
     EXPIRED: Counter One ["account", "region", "stream"] "millrace_firehose_records_expired_total"
-        "Records dropped because they could not be delivered within the retention.";
+        "Records dropped because they could not be delivered within the retention, or were lost.";
     FAILURES: Counter One ["account", "region", "stream"] "millrace_firehose_failures_total"
         "Failed attempts to read the source or to deliver.";
     BACKLOG: Gauge Bytes ["account", "region", "stream"] "millrace_firehose_backlog_bytes"

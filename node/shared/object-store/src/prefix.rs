@@ -131,6 +131,7 @@ impl PrefixClient {
             }
             let response = match self.store.call(request).await {
                 Err(error) if error.is(&errors::NO_SUCH_KEY) => return Ok(None),
+                Err(error) if error.is(&errors::INVALID_RANGE) => return Ok(Some(Bytes::new())),
                 response => response?,
             };
             if range.is_some_and(|range| range.start > 0) && response.status() != 206 {

@@ -164,7 +164,8 @@ async fn open(
     let (head, body) = response.into_parts();
     tracing::debug!(stream = context.name, %path, node, status = %head.status, "transfer");
     let code = format!("{:?}", head.headers.get("x-amzn-errortype"));
-    let is_rejected = head.status.is_client_error() && !code.contains("ClientLimitExceeded");
+    let may_pass = code.contains("ClientLimitExceeded") || code.contains("DataDamaged");
+    let is_rejected = head.status.is_client_error() && !may_pass;
     ensure!(!is_rejected, "{path} was rejected with {code}");
     Ok(head.status.is_success().then_some(Transfer { body, _connection: tasks }))
 }

@@ -64,6 +64,9 @@ pub enum RouteError {
     /// The leader cannot read the bucket of tiered storage now.
     #[error("the tiered data of {0} cannot be read")]
     Bucket(GroupId),
+    /// The data that a read needs has no good copy. An operator has to act.
+    #[error("data of {0} is missing or damaged")]
+    Damaged(GroupId),
 }
 
 /// A command to route.
@@ -278,6 +281,9 @@ impl Router {
                     Err(ProposeError::NotLeader(leader)) => Attempt::Again(leader),
                     Err(ProposeError::Busy) => Attempt::Failed(RouteError::Busy(command.group)),
                     Err(ProposeError::Bucket) => Attempt::Failed(RouteError::Bucket(command.group)),
+                    Err(ProposeError::Damaged) => {
+                        Attempt::Failed(RouteError::Damaged(command.group))
+                    }
                     Err(ProposeError::Stopped) => Attempt::Again(None),
                     Err(ProposeError::Quarantined) => Attempt::Quarantined,
                     Err(ProposeError::TooLarge) => {
@@ -337,6 +343,7 @@ impl Router {
                     }
                     Reason::Busy => Attempt::Failed(RouteError::Busy(group)),
                     Reason::Bucket => Attempt::Failed(RouteError::Bucket(group)),
+                    Reason::Damaged => Attempt::Failed(RouteError::Damaged(group)),
                     Reason::Unintelligible => done(Reply::Unintelligible),
                     Reason::Quarantined => Attempt::Quarantined,
                     // A replica that is not open there may be opening, or be gone for good: the

@@ -10,6 +10,7 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use futures::future::try_join_all;
 use node_core::routing::catalog::View;
+use node_core::routing::router::RouteError;
 use node_streams::Stream;
 use raft::command::catalog::{ShardPhase, ShardRecord};
 use raft::command::shard::{ReadRecords, Record};
@@ -143,10 +144,10 @@ async fn read<'a>(
         ..ReadRecords::default()
     };
     let partition = stream.of_group(GroupId(shard.group)).ok_or_else(service_unavailable)?;
-    let Ok(Ok(read)) =
-        context.backend.internal().records(partition, question, Duration::ZERO).await
-    else {
-        return Err(service_unavailable());
+    let read = match context.backend.internal().records(partition, question, Duration::ZERO).await {
+        Ok(Ok(read)) => read,
+        Err(RouteError::Damaged(_)) => return Err(api_wire::error::data_damaged()),
+        _ => return Err(service_unavailable()),
     };
     let (end_ms, mut records) = (peek.end_time.unwrap_or(u64::MAX), read.records);
     records.retain(|record| record.arrived_ms < end_ms);

@@ -138,6 +138,7 @@ fn api_error(error: RouteError) -> ApiError {
         RouteError::Unavailable(_) | RouteError::NoSuchGroup(_) => error::service_unavailable(),
         RouteError::Quarantined(_) => error::quarantined(),
         RouteError::Bucket(_) => error::tier_unavailable(),
+        RouteError::Damaged(_) => error::data_damaged(),
         RouteError::TooLarge(_) => error::internal_failure(),
     }
 }

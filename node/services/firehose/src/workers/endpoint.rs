@@ -29,6 +29,10 @@ impl Job {
                 (batch, intent)
             }
         };
+        if batch.records.is_empty() {
+            // All records of the request were lost.
+            return self.finish(batch.portion, Entries::default()).await;
+        }
         let (engine, settings) = (&self.engine, &self.stream.settings);
         let endpoint = settings.endpoint.as_ref().ok_or_else(interrupted)?;
         let data: Vec<Bytes> = batch.records.iter().map(|record| record.data.clone()).collect();

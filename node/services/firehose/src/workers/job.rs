@@ -6,6 +6,7 @@ use std::sync::Arc;
 use api_firehose::formats::Encoding;
 use api_firehose::records::Record;
 use api_firehose::settings::Settings;
+use api_wire::error::{DATA_DAMAGED, data_damaged};
 use bytes::Bytes;
 use node_core::access::Requester;
 use node_core::sealing::{Encryption, Sealer};
@@ -13,7 +14,7 @@ use node_core::service::random_id;
 use raft::command::buffer::{Advance, Cursor, Entries, Portion, Stage};
 use raft::command::envelope::plain_bytes;
 use raft::command::shard::{self, ReadRecords, Records, ShardOp};
-use raft::group::Group;
+use raft::group::{Group, ProposeError};
 use raft::planted::{Bug, planted};
 use serde::{Deserialize, Serialize};
 
@@ -115,7 +116,10 @@ impl Job {
         if self.cursor.oldest_ms >= cutoff_ms {
             return Ok(());
         }
-        let old = self.scan(u64::MAX, |record| record.arrived_ms < cutoff_ms).await?;
+        let old = match self.scan(u64::MAX, |record| record.arrived_ms < cutoff_ms).await {
+            Err(error) if error.is(&DATA_DAMAGED) => return self.expire_unread(cutoff_ms).await,
+            old => old?,
+        };
         if old.records == 0 || self.intent()?.is_some_and(|intent| intent.end > old.end) {
             return Ok(());
         }
@@ -123,6 +127,34 @@ impl Job {
         self.engine.totals.count(&self.stream, |totals| totals.expired += old.records);
         let (stream, records) = (&self.stream.settings.arn, old.records);
         tracing::error!(stream, records, "dropped records that could not be delivered");
+        Ok(())
+    }
+
+    /// Moves the cursor behind old records that cannot be read. A later scan counts them.
+    async fn expire_unread(&self, cutoff_ms: u64) -> Result<()> {
+        let (from, since_ms) = (self.cursor.next, cutoff_ms);
+        let question = ReadRecords { from, since_ms, records_max: 1, ..ReadRecords::default() };
+        let young = self.ask(question).await?;
+        let end = young.records.first().map_or(young.next, |record| record.index);
+        if self.intent()?.is_some_and(|intent| intent.end > end) {
+            return Ok(());
+        }
+        let unread = Portion { end, end_ms: cutoff_ms, records: 0, bytes: 0 };
+        self.finish(unread, Entries::default()).await
+    }
+
+    /// Removes from the cursor what it counts beyond `found`, which is all that the buffer has.
+    async fn write_off(&self, found: Portion) -> Result<()> {
+        let lost = Portion {
+            end: self.cursor.next,
+            end_ms: self.cursor.oldest_ms,
+            records: self.cursor.records.saturating_sub(found.records),
+            bytes: self.cursor.bytes.saturating_sub(found.bytes),
+        };
+        self.advance(Some(lost), self.cursor.intent.clone(), Entries::default()).await?;
+        self.engine.totals.count(&self.stream, |totals| totals.expired += lost.records);
+        let message = format!("{} buffered records were lost.", lost.records);
+        Engine::note(&self.group, &self.stream, &message).await;
         Ok(())
     }
 
@@ -140,13 +172,7 @@ impl Job {
             bytes_max: PIECE_BYTES,
             ..ReadRecords::default()
         };
-        let found = self.group.replica().read(|machine| {
-            let shard = machine.as_shard()?;
-            let cursor = shard.buffer()?.cursors.get(self.stage as usize)?;
-            (cursor.revision == self.cursor.revision).then(|| shard.read(&question, machine.now()))
-        });
-        let piece = self.group.read_payloads(found.ok_or_else(interrupted)?).await;
-        let mut piece = piece.map_err(|_| interrupted())?;
+        let mut piece = self.ask(question).await?;
         *range = piece.next..range.end.min(piece.span.unwrap_or_default().end);
         piece
             .records
@@ -154,8 +180,21 @@ impl Job {
         Ok(piece)
     }
 
+    async fn ask(&self, question: ReadRecords) -> Result<Records> {
+        let found = self.group.replica().read(|machine| {
+            let shard = machine.as_shard()?;
+            let cursor = shard.buffer()?.cursors.get(self.stage as usize)?;
+            (cursor.revision == self.cursor.revision).then(|| shard.read(&question, machine.now()))
+        });
+        let piece = self.group.read_payloads(found.ok_or_else(interrupted)?).await;
+        piece.map_err(|error| match error {
+            ProposeError::Damaged => data_damaged(),
+            _ => interrupted(),
+        })
+    }
+
     /// Offers the oldest records to `takes` until it declines one, or their data would exceed
-    /// `bytes_max`. The first record may be larger.
+    /// `bytes_max`. The first record may be larger. Unless a flush has begun, it stops at damage.
     pub(super) async fn scan(
         &self,
         bytes_max: u64,
@@ -163,7 +202,12 @@ impl Job {
     ) -> Result<Portion> {
         let (mut range, mut portion) = (self.cursor.next..u64::MAX, Portion::default());
         while !range.is_empty() {
-            for record in self.read(&mut range).await?.records {
+            let may_stop = portion.records > 0 && self.cursor.intent.is_empty();
+            let piece = match self.read(&mut range).await {
+                Err(error) if error.is(&DATA_DAMAGED) && may_stop => return Ok(portion),
+                piece => piece?,
+            };
+            for record in piece.records {
                 let bytes = portion.bytes + plain_bytes(&record.data, record.is_envelope) as u64;
                 (portion.end, portion.end_ms) = (record.index, record.arrived_ms);
                 // The budget was reserved for the records that the cursor had counted.
@@ -179,6 +223,10 @@ impl Job {
                     ..portion
                 };
             }
+        }
+        if portion.records < self.cursor.records {
+            self.write_off(portion).await?;
+            return Err(interrupted());
         }
         Ok(portion)
     }

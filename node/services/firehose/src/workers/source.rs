@@ -10,10 +10,11 @@ use api_firehose::records::aggregates::looks_like_kpl;
 use api_firehose::records::{KinesisOrigin, Record};
 use api_kinesis::{SequenceNumber, ShardId};
 use api_wire::arn::Arn;
-use api_wire::error::service_unavailable;
+use api_wire::error::{data_damaged, service_unavailable};
 use futures::future::join_all;
 use node_core::access::Requester;
 use node_core::routing::catalog::{CatalogView, Partition, View};
+use node_core::routing::router::RouteError;
 use node_core::service::Backend;
 use node_core::workers::frame::{Need, Turn, Worker};
 use node_streams::{Progress, StreamReader, missed_records};
@@ -127,9 +128,10 @@ impl Source {
     ) -> Result<bool> {
         let engine = &self.0;
         let _held = turn.budget().reserve(2 * READ_BYTES).await;
-        let Ok(Ok(mut read)) = engine.internal.records(partition, question, Duration::ZERO).await
-        else {
-            return Err(interrupted());
+        let mut read = match engine.internal.records(partition, question, Duration::ZERO).await {
+            Ok(Ok(read)) => read,
+            Err(RouteError::Damaged(_)) => return Err(data_damaged()),
+            _ => return Err(interrupted()),
         };
         let first = read.records.first().map_or(read.next, |record| record.index);
         let missed = missed_records(question.from, first);
@@ -141,7 +143,7 @@ impl Source {
             engine.totals.count(stream, |totals| totals.expired += missed);
             let shard = ShardId(shard.number);
             return Err(failed(format!(
-                "{missed} records of {shard} expired before they were read."
+                "{missed} records of {shard} expired or were lost before they were read."
             )));
         }
         let meter = Meter(&engine.meters, stream);

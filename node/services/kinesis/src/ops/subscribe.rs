@@ -208,6 +208,7 @@ impl Subscription {
                 }
                 Err(RouteError::Quarantined(_)) => return Err(error::quarantined()),
                 Err(RouteError::Bucket(_)) => return Err(error::tier_unavailable()),
+                Err(RouteError::Damaged(_)) => return Err(error::data_damaged()),
                 Err(RouteError::TooLarge(_)) => return Err(error::internal_failure()),
             }
         }

@@ -137,7 +137,10 @@ impl From<StoreError> for Failure {
             StoreError::Key(KeyError::PendingDeletion(_)) => failure(4505, "KMS_KEY_INVALID_STATE"),
             StoreError::Key(KeyError::NotFound(_)) => failure(4506, "KMS_KEY_NOT_FOUND"),
             StoreError::Throttled => failure(5001, "ARCHIVAL_ERROR"),
-            StoreError::Key(_) | StoreError::Expired | StoreError::Unavailable => Failure::INTERNAL,
+            StoreError::Key(_)
+            | StoreError::Expired
+            | StoreError::Unavailable
+            | StoreError::Damaged => Failure::INTERNAL,
         }
     }
 }

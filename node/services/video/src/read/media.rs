@@ -254,6 +254,7 @@ fn failure(error: StoreError, number: Option<u64>) -> ByteStream {
             Failure { id: 3000, code: "FRAGMENT_NOT_FOUND" }
         }
         StoreError::Key(_) => error.into(),
+        StoreError::Damaged => Failure { code: "DATA_DAMAGED", ..Failure::INTERNAL },
         StoreError::Throttled | StoreError::Unavailable => Failure::INTERNAL,
     };
     let (id, number) = (id.to_string(), number.map(format_number));

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api_video::errors;
-use api_wire::error::{ApiError, service_unavailable};
+use api_wire::error::{ApiError, data_damaged, service_unavailable};
 use bytes::Bytes;
 use node_core::access::Requester;
 use node_core::keys::KeyError;
@@ -103,6 +103,7 @@ impl Store {
             {
                 Ok(reply) => return Ok(reply),
                 Err(RouteError::NoSuchGroup(_)) => return Err(StoreError::Deleted),
+                Err(RouteError::Damaged(_)) => return Err(StoreError::Damaged),
                 Err(RouteError::Busy(_)) => (StoreError::Throttled, THROTTLED_MAX),
                 Err(RouteError::Unavailable(_)) if wait.is_none() => {
                     (StoreError::Unavailable, OUTAGE_MAX)
@@ -165,6 +166,8 @@ pub(crate) enum StoreError {
     Throttled,
     /// No leader answered. A write may have taken effect.
     Unavailable,
+    /// The data has no good copy.
+    Damaged,
     /// The stream's key cannot be used.
     Key(KeyError),
 }
@@ -176,6 +179,7 @@ impl fmt::Display for StoreError {
             StoreError::Expired => "the fragment has expired",
             StoreError::Throttled => "the stream is throttled",
             StoreError::Unavailable => "the stream is unavailable",
+            StoreError::Damaged => "the stream's data is missing or damaged",
             StoreError::Key(error) => return write!(f, "{error}"),
         })
     }
@@ -190,6 +194,7 @@ impl From<StoreError> for ApiError {
             StoreError::Expired => errors::not_found("The fragment has expired."),
             StoreError::Throttled => errors::throttled(),
             StoreError::Unavailable => service_unavailable(),
+            StoreError::Damaged => data_damaged(),
             StoreError::Key(error) => KEY_ERRORS.of(&error),
         }
     }

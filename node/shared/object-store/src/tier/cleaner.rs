@@ -3,24 +3,29 @@
 //! Each node lists the cluster's prefix, and skips the groups that other nodes clean. It deletes
 //! only what committed state proves dead forever, so an outdated replica merely deletes later.
 //! The grace period is counted in memory, and starts again with the node.
+//!
+//! The same listing shows which live objects are missing, or have the wrong size (`watcher.rs`).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
+use node_core::routing::catalog::pages::each_group;
 use node_core::routing::router::Command;
 use node_core::service::Backend;
 use node_core::workers::frame::{Guard, Sweep};
-use raft::machine::tables::OBJECTS;
+use raft::machine::MachineKind;
 use raft::machine::tier::{ObjectId, Objects};
 use raft::planted::{Bug, planted};
 use raft::types::{GroupId, NodeId};
 use tokio::time::{Instant, sleep};
 
-use super::{Tier, is_first_member, key, parse_key, prefix};
+use super::{ObjectTable, Tier, is_first_member, key, parse_key, prefix};
 
 const INTERVAL_MIN: Duration = Duration::from_secs(1);
 const INTERVAL_MAX: Duration = Duration::from_secs(60 * 60);
+/// The longest pause after the start, and while there is more damage than a node lists.
+const INTERVAL_URGENT: Duration = Duration::from_secs(60);
 const TIMEOUT: Duration = Duration::from_secs(10);
 /// Failed deletions that a pass skips before it gives up.
 const FAILURES_MAX: usize = 20;
@@ -51,8 +56,10 @@ impl Sweep for Cleaner {
     async fn sweep(&self, _: &Guard) {
         let interval = self.tier.config.delete_after.div_f32(2.0);
         let (catalog, mut findings) = (&self.backend.catalog, Findings::default());
+        let mut is_urgent = true;
         loop {
-            sleep(interval.clamp(INTERVAL_MIN, INTERVAL_MAX)).await;
+            let longest = if is_urgent { INTERVAL_URGENT } else { INTERVAL_MAX };
+            sleep(interval.clamp(INTERVAL_MIN, longest)).await;
             // A node that is cut off, or that a recovery has excluded, deletes nothing.
             if catalog.catch_up(TIMEOUT).await.is_err() {
                 continue;
@@ -61,6 +68,7 @@ impl Sweep for Cleaner {
             if let Err(error) = deleted.and(self.list(&mut findings).await) {
                 self.tier.totals.deletions.fail(&format!("cannot clean the bucket: {error}"));
             }
+            is_urgent = !self.tier.may_list_damage();
         }
     }
 }
@@ -85,6 +93,7 @@ impl Cleaner {
     async fn list(&self, findings: &mut Findings) -> Result<(), String> {
         let (mut marker, mut group, mut listed) = (String::new(), GroupId::CATALOG, Vec::new());
         let (mut is_mine, mut mine) = (false, BTreeSet::new());
+        let (mut unlisted, known) = (self.groups_with_objects().await, self.tier.damage());
         loop {
             let page = self.tier.prefix.list("", &marker).await?;
             let Some((last, _)) = page.last() else { break };
@@ -92,14 +101,19 @@ impl Cleaner {
                 return Err("the store lists keys out of order".into());
             }
             marker.clone_from(last);
-            for (owner, object) in page.iter().filter_map(|(key, _)| parse_key(key)) {
+            let named = |(key, bytes): &(String, u64)| Some((parse_key(key)?, *bytes));
+            for ((owner, object), bytes) in Vec::from_iter(page.iter().filter_map(named)) {
                 if owner != group {
-                    self.examine(group, std::mem::take(&mut listed), findings).await;
+                    self.examine(group, &listed, findings).await;
+                    if unlisted.remove(&group) && is_mine {
+                        self.audit(group, &listed).await?;
+                    }
+                    listed.clear();
                     (group, is_mine) = (owner, self.cleans(owner));
                     mine.extend(is_mine.then_some(group));
                 }
                 if is_mine && !findings.dead.contains_key(&(group, object)) {
-                    listed.push(object);
+                    listed.push((object, bytes));
                 }
             }
             if !is_mine || listed.len() >= LISTED_MAX {
@@ -107,9 +121,67 @@ impl Cleaner {
                 marker = marker.max(prefix(group) + "g");
             }
         }
-        self.examine(group, listed, findings).await;
+        self.examine(group, &listed, findings).await;
         findings.undecided.retain(|group, _| mine.contains(group));
+        if unlisted.remove(&group) && is_mine {
+            self.audit(group, &listed).await?;
+        }
+        for group in unlisted {
+            self.audit(group, &[]).await?;
+        }
+        // Somebody may have put them back.
+        for damage in known {
+            self.tier.check(damage.group, damage.object).await?;
+        }
         Ok(())
+    }
+
+    /// The groups that this node cleans, and that may have objects.
+    async fn groups_with_objects(&self) -> BTreeSet<GroupId> {
+        let mut groups = BTreeSet::new();
+        each_group(&self.backend.catalog, |record| {
+            let kinds = [MachineKind::Shard, MachineKind::Topic, MachineKind::Video];
+            if kinds.contains(&MachineKind::of_group(record)) {
+                groups.insert(GroupId(record.group_id));
+            }
+        })
+        .await;
+        let mut mine = BTreeSet::new();
+        for id in groups {
+            let is_empty = self.backend.groups.get(id).is_none()
+                && self.backend.groups.parked_messages(id).is_some_and(|it| it.count == 0);
+            mine.extend((!is_empty && is_first_member(&self.backend, id)).then_some(id));
+            tokio::task::consume_budget().await;
+        }
+        mine
+    }
+
+    /// Checks the live objects that a listing lacks, or has with another size. The listing alone
+    /// proves nothing, because it may be older than the object.
+    async fn audit(&self, id: GroupId, listed: &[(ObjectId, u64)]) -> Result<(), String> {
+        let table = ObjectTable::of(&self.backend, id).await;
+        let Some(table) = table.filter(|_| listed.len() < LISTED_MAX) else {
+            return Ok(());
+        };
+        let mut next = 0;
+        loop {
+            let some = table.read(|objects| Vec::from_iter(objects.from(next).take(AT_ONCE)));
+            let some = some.unwrap_or_default();
+            let Some(last) = some.last() else { return Ok(()) };
+            next = last.id.sequence.saturating_add(1);
+            for object in some {
+                let entry = (object.id, self.tier.stored_bytes(&object));
+                if listed.binary_search(&entry).is_ok() || !self.tier.may_check(id, object.id) {
+                    continue;
+                }
+                let is_listed = listed.binary_search_by_key(&object.id, |it| it.0).is_ok();
+                let key = key(id, object.id);
+                if is_listed || self.tier.prefix.get(&key, Some(0..1), 1).await?.is_none() {
+                    self.tier.check(id, object).await?;
+                }
+            }
+            tokio::task::yield_now().await;
+        }
     }
 
     /// Whether a group is this node's to clean. It does no harm if two nodes think so.
@@ -126,11 +198,11 @@ impl Cleaner {
     async fn examine(
         &self,
         id: GroupId,
-        listed: Vec<ObjectId>,
+        listed: &[(ObjectId, u64)],
         findings: &mut Findings,
     ) -> Option<()> {
-        let (newest, groups, now) = (*listed.last()?, &self.backend.groups, Instant::now());
-        let mut condemn = |object: &ObjectId| {
+        let (newest, groups, now) = (listed.last()?.0, &self.backend.groups, Instant::now());
+        let mut condemn = |(object, _): &(ObjectId, u64)| {
             if findings.dead.len() < DEAD_MAX {
                 findings.dead.insert((id, *object), now);
             }
@@ -139,25 +211,17 @@ impl Cleaner {
             listed.iter().for_each(condemn);
             return None;
         }
-        // A parked group's checkpoint is read without waking it.
-        let parked = match groups.parked_rows(id, OBJECTS).await {
-            Some(rows) => {
-                let loading = self.backend.env.io.compute(|| Objects::from_values(rows));
-                Some(loading.await.ok()?.ok()?)
-            }
-            None => None,
-        };
+        let table = ObjectTable::of(&self.backend, id).await?;
         let mut fence = None;
         for some in listed.chunks(AT_ONCE) {
-            let mut judge = |objects: &Objects| {
-                let is_dead = |id: &&_| objects.is_garbage(**id) || planted(Bug::LiveObjectDeleted);
+            let judge = |objects: &Objects| {
+                let is_dead = |it: &&(ObjectId, u64)| {
+                    objects.is_garbage(it.0) || planted(Bug::LiveObjectDeleted)
+                };
                 some.iter().filter(is_dead).for_each(&mut condemn);
                 (objects.sequence() == newest.sequence).then(|| objects.fence())
             };
-            fence = match &parked {
-                Some(objects) => judge(objects),
-                None => groups.get(id)?.replica().read(|machine| judge(machine.objects()?)),
-            };
+            fence = table.read(judge)?;
             tokio::task::yield_now().await;
         }
         let fence = fence?;

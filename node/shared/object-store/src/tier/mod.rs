@@ -1,18 +1,23 @@
-//! Tiered storage on a node: uploads old blocks, reads them back, and deletes dead objects.
+//! Tiered storage on a node: uploads old blocks, reads them back, deletes dead objects, and watches
+//! the live ones.
 //!
 //! [`raft::machine::tier`] decides what an object contains, and whether it is live. Its key is
 //! `CLUSTER/GROUP/OBJECT`. It is encrypted, fetched and cached in pages.
 
 #![warn(clippy::arithmetic_side_effects)]
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use node_core::metrics::Page;
 use node_core::service::Backend;
 use node_core::workers::Workers;
+use parking_lot::Mutex;
 use raft::env::Env;
 use raft::env::encryption::{Cipher, Context, Purpose};
-use raft::machine::tier::{ObjectId, ObjectRef};
+use raft::group::{DamagedObject, Group};
+use raft::machine::tables::OBJECTS;
+use raft::machine::tier::{ObjectId, ObjectRef, Objects};
 use raft::types::GroupId;
 
 use crate::config::TierConfig;
@@ -22,6 +27,7 @@ use crate::prefix::PrefixClient;
 mod cleaner;
 mod reader;
 mod uploader;
+mod watcher;
 
 /// The plaintext of a page. It is part of the format of encrypted objects.
 const PAGE_BYTES: u64 = 1 << 20;
@@ -32,12 +38,42 @@ pub struct Tiering {
     totals: Arc<TierTotals>,
 }
 
-/// What the uploader, the reader and the cleaner share.
+/// What the uploader, the reader, the cleaner and the watcher share.
 struct Tier {
+    env: Env,
     config: TierConfig,
     /// This cluster's part of the configured prefix.
     prefix: PrefixClient,
     totals: Arc<TierTotals>,
+    damaged: Mutex<BTreeMap<(GroupId, ObjectId), DamagedObject>>,
+    /// Held while a whole object is in memory for a check.
+    checking: tokio::sync::Mutex<()>,
+}
+
+/// Where a node finds a group's objects.
+enum ObjectTable {
+    Open(Arc<Group>),
+    Parked(Box<Objects>),
+}
+
+impl ObjectTable {
+    /// A parked group's checkpoint is read without waking it.
+    async fn of(backend: &Backend, id: GroupId) -> Option<ObjectTable> {
+        let Some(rows) = backend.groups.parked_rows(id, OBJECTS).await else {
+            return backend.groups.get(id).map(ObjectTable::Open);
+        };
+        let loaded = backend.env.io.compute(|| Objects::from_values(rows)).await;
+        Some(ObjectTable::Parked(Box::new(loaded.ok()?.ok()?)))
+    }
+
+    fn read<T>(&self, mut read: impl FnMut(&Objects) -> T) -> Option<T> {
+        match self {
+            ObjectTable::Open(group) => {
+                group.replica().read(|machine| machine.objects().map(&mut read))
+            }
+            ObjectTable::Parked(objects) => Some(read(objects)),
+        }
+    }
 }
 
 impl Tiering {
@@ -47,13 +83,16 @@ impl Tiering {
         let tier = config.map(|config| {
             assert!(!cluster.is_empty(), "services start after the node has joined");
             Arc::new(Tier {
+                env: backend.env.clone(),
                 config: config.clone(),
                 prefix: config.prefix.open(&backend.env).child(&cluster),
                 totals: totals.clone(),
+                damaged: Mutex::default(),
+                checking: tokio::sync::Mutex::default(),
             })
         });
         backend.groups.set_bucket(match &tier {
-            Some(tier) => Box::new(reader::Reader::new(tier.clone(), backend.env.random.clone())),
+            Some(tier) => Box::new(reader::Reader::new(tier.clone())),
             None => Box::new(reader::NoBucket(totals.clone())),
         });
         Tiering { tier, totals }
@@ -65,11 +104,12 @@ impl Tiering {
             workers.add(uploader.clone());
             workers.add_sweep(uploader);
             workers.add_sweep(cleaner::Cleaner { tier: tier.clone(), backend: backend.clone() });
+            workers.add_sweep(watcher::Watcher { tier: tier.clone(), backend: backend.clone() });
         }
     }
 
     pub fn collect(&self, page: &mut Page) {
-        self.totals.collect(page);
+        self.totals.collect(page, self.tier.as_ref().map_or(0, |tier| tier.damaged.lock().len()));
     }
 }
 

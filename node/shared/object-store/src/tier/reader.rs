@@ -12,13 +12,12 @@ use bytes::Bytes;
 use futures::FutureExt;
 use futures::future::{BoxFuture, Shared};
 use parking_lot::Mutex;
-use raft::env::Random;
 use raft::env::encryption::Cipher;
-use raft::group::Bucket;
+use raft::group::{Bucket, DamagedObject, ProposeError, TierHealth};
 use raft::machine::tier::{ObjectId, ObjectRef, RemoteRead};
 use raft::types::GroupId;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
-use tokio::time::timeout;
+use tokio::time::{sleep, timeout};
 
 use super::{PAGE_BYTES, Tier, context, key};
 use crate::metrics::TierTotals;
@@ -33,14 +32,31 @@ const AHEAD_PAGES_MAX: u64 = 12;
 /// Shorter than a request's timeout, so that the client learns the cause.
 const READ_TIMEOUT: Duration = Duration::from_secs(5);
 const FETCH_TIMEOUT: Duration = Duration::from_secs(15);
+/// A store may be wrong by accident. An object is damaged only if this many reads in a row say so.
+const ATTEMPTS: u32 = 3;
+const ATTEMPT_PAUSE: Duration = Duration::from_millis(100);
 
 type PageId = (GroupId, ObjectId, u64);
 /// A page's plaintext, once it has arrived.
-type Page = Shared<BoxFuture<'static, Result<Bytes, String>>>;
+type Page = Shared<BoxFuture<'static, Result<Bytes, ReadError>>>;
+
+#[derive(Clone)]
+enum ReadError {
+    /// The store has not answered.
+    Failed(String),
+    Missing,
+    /// The store has sent other bytes than were uploaded.
+    Wrong,
+}
+
+impl ReadError {
+    fn failed(reason: impl ToString) -> ReadError {
+        ReadError::Failed(reason.to_string())
+    }
+}
 
 pub(super) struct Reader {
     tier: Arc<Tier>,
-    random: Arc<dyn Random>,
     admitted: Semaphore,
     running: Semaphore,
     fetches: Arc<Semaphore>,
@@ -52,23 +68,49 @@ impl Bucket for Reader {
         Some(self.tier.prefix.location())
     }
 
-    fn complete<'a>(&'a self, group: GroupId, read: &'a mut RemoteRead) -> BoxFuture<'a, bool> {
+    fn complete<'a>(
+        &'a self,
+        group: GroupId,
+        read: &'a mut RemoteRead,
+    ) -> BoxFuture<'a, Result<(), ProposeError>> {
         Box::pin(async move {
-            let outcome = timeout(READ_TIMEOUT, self.supply(group, read)).await;
-            let outcome = outcome.unwrap_or_else(|_| Err("the read timed out".into()));
-            if let Err(error) = &outcome {
-                self.tier.totals.reads.fail(&format!("cannot read from {group}: {error}"));
+            let outcome = timeout(READ_TIMEOUT, self.insist(group, read)).await;
+            let outcome = outcome.unwrap_or_else(|_| Err(ReadError::failed("the read timed out")));
+            let (Err(error), Some((object, _))) = (outcome, read.needs()) else {
+                return Ok(());
+            };
+            if let ReadError::Failed(reason) = error {
+                let key = key(group, object.id);
+                self.tier.totals.reads.fail(&format!("cannot read {key}: {reason}"));
+                return Err(ProposeError::Bucket);
             }
-            outcome.is_ok()
+            let is_missing = matches!(error, ReadError::Missing);
+            self.tier.note_damage(DamagedObject { group, object, is_missing });
+            Err(ProposeError::Damaged)
         })
+    }
+
+    fn health(&self) -> TierHealth {
+        TierHealth { error: self.tier.totals.error(), damaged: self.tier.damage() }
+    }
+
+    fn check(
+        &self,
+        group: GroupId,
+        object: ObjectRef,
+    ) -> BoxFuture<'_, Result<Option<DamagedObject>, String>> {
+        Box::pin(self.tier.check(group, object))
+    }
+
+    fn forget(&self, group: GroupId, object: ObjectId) {
+        self.tier.damaged.lock().remove(&(group, object));
     }
 }
 
 impl Reader {
-    pub(super) fn new(tier: Arc<Tier>, random: Arc<dyn Random>) -> Reader {
+    pub(super) fn new(tier: Arc<Tier>) -> Reader {
         Reader {
             tier,
-            random,
             admitted: Semaphore::new(ADMITTED_MAX),
             running: Semaphore::new(RUNNING_MAX),
             fetches: Arc::new(Semaphore::new(FETCHES_MAX)),
@@ -76,20 +118,29 @@ impl Reader {
         }
     }
 
-    async fn supply(&self, group: GroupId, read: &mut RemoteRead) -> Result<(), String> {
-        let _admitted = self.admitted.try_acquire().map_err(|_| "too many reads are waiting")?;
+    /// Repeats a read while the store denies the object, or sends wrong bytes.
+    async fn insist(&self, group: GroupId, read: &mut RemoteRead) -> Result<(), ReadError> {
+        for _ in 1..ATTEMPTS {
+            match self.supply(group, read).await {
+                Err(ReadError::Missing | ReadError::Wrong) => sleep(ATTEMPT_PAUSE).await,
+                outcome => return outcome,
+            }
+        }
+        self.supply(group, read).await
+    }
+
+    async fn supply(&self, group: GroupId, read: &mut RemoteRead) -> Result<(), ReadError> {
+        let admitted = self.admitted.try_acquire();
+        let _admitted = admitted.map_err(|_| ReadError::failed("too many reads are waiting"))?;
         let _running = self.running.acquire().await;
         while let Some((object, range)) = read.needs() {
-            let bytes = self.read(group, object, range.clone()).await;
-            let supplied = bytes.and_then(|bytes| {
-                read.supply(bytes).map_err(|error| {
-                    // The store may answer correctly next time.
-                    let mut cache = self.cache.lock();
-                    pages_of(&range).for_each(|page| cache.remove((group, object.id, page)));
-                    error.to_string()
-                })
-            });
-            supplied.map_err(|error| format!("{}: {error}", key(group, object.id)))?;
+            let bytes = self.read(group, object, range.clone()).await?;
+            if read.supply(bytes).is_err() {
+                // The store may answer correctly next time.
+                let mut cache = self.cache.lock();
+                pages_of(&range).for_each(|page| cache.remove((group, object.id, page)));
+                return Err(ReadError::Wrong);
+            }
         }
         Ok(())
     }
@@ -99,9 +150,9 @@ impl Reader {
         group: GroupId,
         object: ObjectRef,
         range: Range<u64>,
-    ) -> Result<Bytes, String> {
+    ) -> Result<Bytes, ReadError> {
         if range.start > range.end || range.end > object.bytes {
-            return Err("its index points outside of it".into());
+            return Err(ReadError::Wrong);
         }
         let (numbers, mut pages) = (pages_of(&range), Vec::new());
         for number in numbers.clone() {
@@ -110,7 +161,7 @@ impl Reader {
                 Some(page) => page,
                 None => {
                     let permit = self.fetches.clone().acquire_owned().await;
-                    self.fetch(group, object, number, permit.map_err(|error| error.to_string())?)
+                    self.fetch(group, object, number, permit.map_err(ReadError::failed)?)
                 }
             });
         }
@@ -151,13 +202,14 @@ impl Reader {
         if let Some(page) = locked.get(id) {
             return page;
         }
-        let (tier, cache, random) = (self.tier.clone(), self.cache.clone(), self.random.clone());
+        let (tier, cache) = (self.tier.clone(), self.cache.clone());
         let task = tokio::spawn(async move {
-            let page = download(&tier, &Cipher::of_key(object.key, random), id, object.bytes).await;
+            let cipher = Cipher::of_key(object.key, tier.env.random.clone());
+            let page = download(&tier, &cipher, id, object.bytes).await;
             drop(permit);
             page.inspect_err(|_| cache.lock().remove(id))
         });
-        let page = task.map(|page| page.map_err(|error| error.to_string())?).boxed().shared();
+        let page = task.map(|page| page.map_err(ReadError::failed)?).boxed().shared();
         locked.insert(id, page.clone());
         locked.shrink_to(self.pages_max() as usize);
         page
@@ -173,20 +225,21 @@ async fn download(
     cipher: &Cipher,
     id: PageId,
     object_bytes: u64,
-) -> Result<Bytes, String> {
+) -> Result<Bytes, ReadError> {
     let ((group, object, number), overhead) = (id, cipher.overhead_bytes() as u64);
     let start = number * (PAGE_BYTES + overhead);
     let length = PAGE_BYTES.min(object_bytes - number * PAGE_BYTES) + overhead;
     let key = key(group, object);
     let stored = tier.prefix.get(&key, Some(start..start + length), length as usize);
-    let stored = timeout(FETCH_TIMEOUT, stored).await.map_err(|_| "the store is too slow")??;
-    let mut stored = Vec::from(stored.ok_or("the object is missing")?);
+    let stored = timeout(FETCH_TIMEOUT, stored).await;
+    let stored = stored.map_err(|_| ReadError::failed("the store is too slow"))?;
+    let mut stored = Vec::from(stored.map_err(ReadError::Failed)?.ok_or(ReadError::Missing)?);
     if stored.len() as u64 != length {
-        return Err("the object is too short".into());
+        return Err(ReadError::Wrong);
     }
     let plain = cipher.decrypt(context(object, number), &mut stored);
     // The buffer has grown by doubling. A copy keeps the cache within its size.
-    let plain = Bytes::copy_from_slice(plain.map_err(|error| error.to_string())?);
+    let plain = Bytes::copy_from_slice(plain.map_err(|_| ReadError::Wrong)?);
     tier.totals.reads.succeed(length);
     Ok(plain)
 }
@@ -236,10 +289,29 @@ impl Cache {
 pub(super) struct NoBucket(pub(super) Arc<TierTotals>);
 
 impl Bucket for NoBucket {
-    fn complete<'a>(&'a self, group: GroupId, _: &'a mut RemoteRead) -> BoxFuture<'a, bool> {
+    fn complete<'a>(
+        &'a self,
+        group: GroupId,
+        _: &'a mut RemoteRead,
+    ) -> BoxFuture<'a, Result<(), ProposeError>> {
         self.0
             .reads
             .fail(&format!("{group} has data in a bucket, but this node has no --tier-url"));
-        Box::pin(async { false })
+        Box::pin(async { Err(ProposeError::Bucket) })
     }
+
+    fn health(&self) -> TierHealth {
+        self.0.forget_old_failures();
+        TierHealth { error: self.0.error(), damaged: Vec::new() }
+    }
+
+    fn check(
+        &self,
+        _: GroupId,
+        _: ObjectRef,
+    ) -> BoxFuture<'_, Result<Option<DamagedObject>, String>> {
+        Box::pin(async { Err("this node has no --tier-url".to_owned()) })
+    }
+
+    fn forget(&self, _: GroupId, _: ObjectId) {}
 }

@@ -18,6 +18,8 @@ const REASONABLE: &[(&str, &str)] = &[
     ("SubscribeToShard", "ResourceInUseException"),
     // The shard lost its leader after the first event. Before it, the status is 503.
     ("SubscribeToShard", "ServiceUnavailable"),
+    // The bucket has lied several times in a row.
+    ("SubscribeToShard", "DataDamaged"),
     // An idempotent producer repeats an old call.
     ("PutRecords", "ProducerSequencePassedException"),
     // It was kept for more than five minutes.

@@ -7,8 +7,10 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use api_kinesis::ShardId;
+use api_wire::error::data_damaged;
 use futures::future::join_all;
 use node_core::routing::catalog::Partition;
+use node_core::routing::router::RouteError;
 use node_core::workers::frame::Held;
 use node_streams::missed_records;
 use raft::command::catalog::ShardRecord;
@@ -152,11 +154,16 @@ impl Reader<'_> {
     /// Notes that the round has seen all records of a read before `next`.
     fn advance(&mut self, round: &mut Round, from: u64, read: &Records, next: u64) {
         let span = read.span.unwrap_or_default();
-        if from > 0 && missed_records(from, span.first) > 0 {
+        let first = match self.consumer.settings.start {
+            // Such a read skips the earlier records on purpose.
+            Start::AtTimestamp(_) => span.first,
+            _ => read.records.first().map_or(read.next, |record| record.index),
+        };
+        if from > 0 && missed_records(from, first) > 0 {
             let shard = ShardId(self.shard.number);
             self.consumer
                 .status
-                .failed(format!("Records of {shard} expired before they were read."));
+                .failed(format!("Records of {shard} expired or were lost before they were read."));
         }
         round.end.next = next;
         self.reached = match (next < span.end, span.is_closed) {
@@ -233,7 +240,10 @@ impl Reader<'_> {
         };
         let partition = self.partition().ok_or_else(unavailable)?;
         let read = source::read(backend, &partition, question, wait).await;
-        let read = read.ok_or_else(unavailable)?;
+        let read = read.map_err(|error| match error {
+            RouteError::Damaged(_) => format!("{}: {}", ShardId(self.shard.number), data_damaged()),
+            _ => unavailable(),
+        })?;
         self.time = (read.span.unwrap_or_default().now_ms, Instant::now());
         Ok(read)
     }

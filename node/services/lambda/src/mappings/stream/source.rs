@@ -10,6 +10,7 @@ use api_wire::error::{ApiError, service_unavailable};
 use futures::future::try_join_all;
 use node_core::access::{Keys, Requester};
 use node_core::routing::catalog::{Partition, View};
+use node_core::routing::router::RouteError;
 use node_core::service::Backend;
 use node_streams::Stream;
 use raft::command::catalog::{ResourceKey, ResourceType};
@@ -74,18 +75,19 @@ pub(crate) async fn ends(
     let stream = find(backend, source_arn).ok_or_else(|| invalid(not_found(source_arn)))?;
     let ends = stream.partitions.iter().map(|shard| async move {
         let read = read(backend, shard, ReadRecords::default(), Duration::ZERO).await;
-        let span = read.and_then(|read| read.span).ok_or_else(service_unavailable)?;
+        let span = read.ok().and_then(|read| read.span).ok_or_else(service_unavailable)?;
         Ok::<_, ApiError>((shard.group.0, span.end))
     });
     Ok(try_join_all(ends).await?.into_iter().collect())
 }
 
-/// `None` if the shard does not answer.
+/// A rejection counts as no answer.
 pub(super) async fn read(
     backend: &Backend,
     shard: &Partition,
     question: ReadRecords,
     wait: Duration,
-) -> Option<Records> {
-    backend.internal().records(shard, question, wait).await.ok()?.ok()
+) -> Result<Records, RouteError> {
+    let read = backend.internal().records(shard, question, wait).await?;
+    read.map_err(|_| RouteError::Unavailable(shard.group))
 }

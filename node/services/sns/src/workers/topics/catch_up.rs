@@ -3,10 +3,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use api_wire::error::data_damaged;
 use futures::{FutureExt, StreamExt, stream};
 use node_core::workers::frame::{Held, Need, Turn, Worker};
 use raft::command::topic::{Behind, TopicOp};
-use raft::group::Group;
+use raft::group::{Group, ProposeError};
 use raft::groups::Groups;
 use raft::machine::Wake;
 
@@ -116,11 +117,15 @@ impl Delivery {
         });
         let (found, messages, end) = found?;
         let audience = self.audiences.resolve(group, &topic, &self.endpoint, found).await.ok()?;
-        let mut messages = group.read_payloads(messages).await.ok()?;
+        let subscriber = audience.subscribers.get(&subscription);
+        let messages = group.read_payloads(messages).await;
+        if let (Err(ProposeError::Damaged), Some(to)) = (&messages, subscriber) {
+            self.totals.subscriptions.failed(&to.id.0, 0, &data_damaged().to_string());
+        }
+        let mut messages = messages.ok()?;
         held.keep(bytes_of(&messages));
         // Later messages are left to the rounds.
         messages.retain(|message| message.sequence <= end);
-        let subscriber = audience.subscribers.get(&subscription);
         let is_awaited = |message: &Message| subscriber.is_some_and(|to| to.is_for(message));
         let (messages, last) = self.open(&sender, messages, is_awaited).await?;
         let to = last.unwrap_or(end);

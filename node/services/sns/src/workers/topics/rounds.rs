@@ -12,7 +12,7 @@ use futures::{FutureExt, StreamExt, stream};
 use node_core::workers::frame::{Budget, Need, Turn, Worker};
 use node_sqs::view::first_sequence_number;
 use raft::command::topic::{Advance, Behind, TopicOp};
-use raft::group::Group;
+use raft::group::{Group, ProposeError};
 use raft::machine::Wake;
 use raft::machine::topic::{Topic, Undelivered};
 use raft::planted::{Bug, planted};
@@ -137,7 +137,14 @@ impl Delivery {
         };
         let audience =
             self.audiences.resolve(group, &topic, &self.endpoint, round.found).await.ok()?;
-        let messages = group.read_payloads(round.messages).await.ok()?;
+        let messages = group.read_payloads(round.messages).await;
+        if matches!(messages, Err(ProposeError::Damaged)) {
+            let error = api_wire::error::data_damaged().to_string();
+            for to in audience.subscribers.values() {
+                self.totals.subscriptions.failed(&to.id.0, 0, &error);
+            }
+        }
+        let messages = messages.ok()?;
         held.keep(bytes_of(&messages));
         let is_awaited =
             |message: &Message| audience.subscribers.values().any(|to| to.is_for(message));
