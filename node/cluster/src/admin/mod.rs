@@ -13,6 +13,7 @@ use node_core::metrics;
 use node_core::routing::catalog::CatalogView;
 use node_core::routing::local::{Callee, NODE};
 use node_core::routing::router::{self, Answerer, Question, answer_as};
+use node_core::routing::tier_location::TierLocation;
 use node_core::service::Services;
 use raft::env::{Acceptor, Budget, Caller, Listener};
 use raft::peers::pb::{ServiceCall, ServiceMessage};
@@ -78,6 +79,7 @@ impl Callee for Admin {
             match str::from_utf8(&asked.head).ok()? {
                 Page::NAME => answer_as::<Page>(self, asked).await,
                 pb::EventsRequest::NAME => answer_as::<pb::EventsRequest>(self, asked).await,
+                TierLocation::NAME => answer_as::<TierLocation>(&self.node.groups, asked).await,
                 _ => None,
             }
         })

@@ -11,4 +11,5 @@ pub mod readers;
 pub mod router;
 mod series;
 mod shards;
+pub mod tier_location;
 mod video;

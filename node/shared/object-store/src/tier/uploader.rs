@@ -34,6 +34,8 @@ const URGENT_DIVISOR: u64 = 16;
 /// Room for an object's last block and its index.
 const SLACK_BYTES: usize = 12 << 20;
 const COMMIT_TIMEOUT: Duration = Duration::from_secs(30);
+/// How long a comparison of the nodes' locations is valid.
+const COMPARISON_AGE_MAX: Duration = Duration::from_secs(2);
 const RETRY: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(20));
 
 #[derive(Clone)]
@@ -42,6 +44,8 @@ pub(super) struct Uploader {
     backend: Backend,
     /// After a failure of the store: the pause for all groups, and its end.
     paused: Arc<Mutex<Option<(Duration, Instant)>>>,
+    /// When the nodes' locations were last compared, and whether they were equal.
+    compared: Arc<Mutex<Option<(Instant, bool)>>>,
 }
 
 impl Worker for Uploader {
@@ -124,8 +128,21 @@ impl Sweep for Uploader {
 
 impl Uploader {
     pub(super) fn new(tier: Arc<Tier>, backend: Backend) -> Uploader {
-        let paused = Arc::default();
-        Uploader { tier, backend, paused }
+        Uploader { tier, backend, paused: Arc::default(), compared: Arc::default() }
+    }
+
+    /// Whether the other nodes would look for an object where this one puts it.
+    async fn is_location_shared(&self) -> bool {
+        let last = *self.compared.lock();
+        if let Some((_, is_shared)) = last.filter(|(at, _)| at.elapsed() < COMPARISON_AGE_MAX) {
+            return is_shared;
+        }
+        let compared = self.backend.router.compare_tier_locations().await;
+        if let Err(error) = &compared {
+            self.tier.totals.uploads.fail(&format!("cannot upload: {error}"));
+        }
+        *self.compared.lock() = Some((Instant::now(), compared.is_ok()));
+        compared.is_ok()
     }
 
     fn due_in(&self, group: &Group) -> Option<Policy> {
@@ -171,6 +188,9 @@ impl Uploader {
     }
 
     async fn upload(&self, turn: &Turn, group: &Group) -> Option<()> {
+        if !self.is_location_shared().await {
+            return None;
+        }
         let bytes = self.tier.config.object_bytes as usize + SLACK_BYTES;
         let _held = turn.budget().reserve(bytes).await;
         let (env, policy) = (&self.backend.env, self.due_in(group)?);

@@ -1,0 +1,43 @@
+//! Compares where the nodes keep tiered objects. A node with another `--tier-url` would upload
+//! objects that the other replicas cannot find, and all replicas would drop their blocks.
+
+use raft::groups::Groups;
+use serde::{Deserialize, Serialize};
+
+use super::local::NODE;
+use super::router::{Answerer, Question, Router};
+
+/// Asks a node for its bucket and prefix. They are empty if it has no tiered storage.
+#[derive(Serialize, Deserialize)]
+pub struct TierLocation;
+
+impl Answerer for Groups {
+    const SERVICE: &'static str = NODE;
+    const IS_WORTH_CONNECTING: bool = false;
+}
+
+impl Question for TierLocation {
+    const NAME: &'static str = "tier-location";
+    type Answerer = Groups;
+    type Answer = String;
+
+    async fn answer(self, groups: &Groups) -> Option<String> {
+        Some(groups.bucket()?.location().unwrap_or_default())
+    }
+}
+
+impl Router {
+    /// Checks that a majority of the nodes answers, and that all answers name one location.
+    ///
+    /// # Errors
+    /// A message for the operator.
+    pub async fn compare_tier_locations(&self) -> Result<(), String> {
+        let answers = self.ask_all(&TierLocation).await;
+        let own = answers.get(&self.me()).filter(|_| answers.len() > self.members().len() / 2);
+        let own = own.ok_or("too few nodes have confirmed this node's --tier-url")?;
+        match answers.iter().find(|(_, location)| *location != own) {
+            Some((node, _)) => Err(format!("node {node} has another --tier-url")),
+            None => Ok(()),
+        }
+    }
+}
