@@ -49,7 +49,7 @@ pub enum Command {
     /// Show the cluster's nodes, groups, leaders, lag and problems.
     ///
     /// Exits with 1 if no node responds, 3 if a group has no leader, 4 if a group cannot survive
-    /// another failure, and 0 otherwise.
+    /// another failure, 8 if writes are throttled or tiered storage has trouble, and 0 otherwise.
     Status(Status),
     /// Show recent events from all nodes: leader changes, moves, throttling, management calls.
     ///
@@ -68,6 +68,11 @@ pub enum Command {
     /// Afterwards, writes, expiry and deliveries are held until `millrace cluster resume`. If the
     /// command is interrupted, run it again.
     Restore(Box<backup::RestoreFlags>),
+    /// Put missing or damaged objects of tiered storage back from a backup, or declare them lost.
+    ///
+    /// It lists the records of each object that `millrace status` reports, and exits with 8 if any
+    /// stay unreadable. The certificate needs the role operate.
+    RepairTier(Box<backup::RepairTierFlags>),
     /// Check whether a node is alive or ready. Exits with 0 if it is.
     Health(health::Flags),
     /// Test a cluster by sending and receiving a message.
@@ -165,6 +170,7 @@ pub fn run(command: Command, env: Env) -> LocalBoxFuture<'static, anyhow::Result
             }
             Command::Backup(flags) => backup::backup(&env, *flags).await,
             Command::Restore(flags) => backup::restore(&env, *flags).await,
+            Command::RepairTier(flags) => backup::repair_tier(&env, *flags).await,
             Command::Events(flags) => cluster::events::run(&env, flags).await,
             Command::Health(flags) => health::check(&env, &flags).await,
             Command::Smoke(flags) => smoke::run(&env, &flags).await,

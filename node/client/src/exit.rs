@@ -10,7 +10,7 @@ pub const HELP: &str = "Exit codes:
     5  not found
     6  access denied
     7  the AWS API is unreachable or unavailable
-    8  trouble found (queue why, map)
+    8  trouble found (status, queue why, map, repair-tier)
     9  partly done
   141  standard output was closed";
 

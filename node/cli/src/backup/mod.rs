@@ -21,11 +21,14 @@ mod copy;
 mod nodes;
 mod numbers;
 mod plan;
+mod repair_tier;
 mod repository;
 mod restore;
 mod storage;
 mod take;
 
+pub use repair_tier::RepairTierFlags;
+pub(crate) use repair_tier::repair_tier;
 pub use restore::RestoreFlags;
 pub(crate) use restore::{restore, resume};
 pub use take::BackupFlags;

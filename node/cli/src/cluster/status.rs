@@ -1,5 +1,5 @@
 //! `millrace status`: shows a cluster, and optionally waits until it is healthy. The exit code
-//! shows whether every queue is served.
+//! shows whether the cluster is healthy.
 
 use std::time::Duration;
 
@@ -21,7 +21,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// Flags that make `status` wait.
 #[derive(Args, Debug, Default)]
 pub struct Flags {
-    /// Wait until every node is ready, every group has a leader, and no group is at risk.
+    /// Wait until every node is ready, and the exit code would be 0.
     #[arg(long)]
     pub wait: bool,
     /// Timeout for --wait, in seconds.
@@ -33,7 +33,7 @@ pub struct Flags {
 /// because it may still be starting.
 ///
 /// # Errors
-/// [`Exit::Unserved`] or [`Exit::AtRisk`]; or if the node does not answer.
+/// [`Exit::Unserved`], [`Exit::AtRisk`] or [`Exit::Trouble`]; or if the node does not answer.
 pub(super) async fn look(
     env: &Env,
     server: &str,
@@ -53,14 +53,20 @@ pub(super) async fn look(
                 let unready = status.nodes.iter().filter(|node| !node.ready).count();
                 let unserved = unserved_groups(&status);
                 let at_risk = status::at_risk(&status).len();
-                if is_last || unready + unserved + at_risk == 0 {
+                let troubles = status::troubles(&status);
+                if is_last || unready + unserved + at_risk + troubles.len() == 0 {
                     conclude(&status, output)?;
                     let is_well = !flags.wait || unready == 0;
                     anyhow::ensure!(is_well, "{unready} nodes are not ready after {limit:?}");
                     return Ok(());
                 }
                 let risk = status::count_at_risk(at_risk);
-                format!("{unready} nodes are not ready, {unserved} groups have no leader, {risk}")
+                match troubles.into_iter().next() {
+                    Some(trouble) if unready + unserved + at_risk == 0 => trouble.summary,
+                    _ => format!(
+                        "{unready} nodes are not ready, {unserved} groups have no leader, {risk}"
+                    ),
+                }
             }
         };
         progress.say(missing);
@@ -80,7 +86,10 @@ fn conclude(status: &pb::ClusterStatus, output: Output) -> anyhow::Result<()> {
     anyhow::ensure!(unserved == 0, Exit::Unserved.because(problem));
     let at_risk = status::at_risk(status).len();
     anyhow::ensure!(at_risk == 0, Exit::AtRisk.because(status::count_at_risk(at_risk)));
-    Ok(())
+    match status::troubles(status).into_iter().next() {
+        Some(trouble) => Err(Exit::Trouble.because(trouble.summary).into()),
+        None => Ok(()),
+    }
 }
 
 fn unserved_groups(status: &pb::ClusterStatus) -> usize {

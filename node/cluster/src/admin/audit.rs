@@ -60,6 +60,17 @@ impl Admin for Audited {
         self.0.verify(request).await
     }
 
+    async fn check_object(
+        &self,
+        request: Request<pb::CheckObjectRequest>,
+    ) -> Reply<pb::CheckObjectReply> {
+        if !request.get_ref().accept_loss {
+            return self.0.check_object(request).await;
+        }
+        let subject = self.group(request.get_ref().group);
+        self.record("LoseObject", subject, request, |request| self.0.check_object(request)).await
+    }
+
     async fn drain(&self, request: Request<pb::DrainRequest>) -> Reply<pb::Done> {
         let subject = format!("node {}", request.get_ref().node);
         self.record("Drain", subject, request, |request| self.0.drain(request)).await

@@ -31,6 +31,7 @@ pub(crate) mod roles;
 pub(crate) mod scrape;
 pub mod service;
 pub mod status;
+mod tier;
 mod transfer;
 
 use port::Port;

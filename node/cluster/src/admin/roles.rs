@@ -61,6 +61,7 @@ roles! {
     transfer(TransferRequest) -> Done: Operate or Node if is_forwarded_transfer;
     retry(RetryRequest) -> RetryReply: Operate or Node if is_forwarded_retry;
     verify(VerifyRequest) -> Verified: Operate;
+    check_object(CheckObjectRequest) -> CheckObjectReply: Operate;
     upgrade(UpgradeRequest) -> Done: Operate;
     unsafe_recover(UnsafeRecoverRequest) -> Done: Operate;
 }

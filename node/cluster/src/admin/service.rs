@@ -135,6 +135,13 @@ impl pb::admin_server::Admin for Service {
         }))
     }
 
+    async fn check_object(
+        &self,
+        request: Request<pb::CheckObjectRequest>,
+    ) -> Result<Response<pb::CheckObjectReply>, Status> {
+        self.check_tiered_object(request.into_inner()).await.map(Response::new)
+    }
+
     async fn upgrade(
         &self,
         request: Request<pb::UpgradeRequest>,

@@ -42,9 +42,15 @@ struct Found {
     memory_bytes: u64,
     memory_limit_bytes: Option<u64>,
     video: VideoUsage,
+    throttles_accounts: bool,
 }
 
 impl Watched {
+    /// Whether the largest accounts are throttled for lack of room.
+    pub fn throttles_accounts(&self) -> bool {
+        self.0.lock().throttles_accounts
+    }
+
     /// How much of its share of the disk video uses.
     pub fn video(&self) -> VideoUsage {
         self.0.lock().video
@@ -112,6 +118,7 @@ pub async fn watch(
                 memory_room = memory.full.then(|| marks::memory(limit).hard.saturating_sub(bytes));
             }
             let (largest, own) = usage.largest(&groups, disk_room.flatten(), memory_room);
+            watched.0.lock().throttles_accounts = !largest.is_empty();
             of_cluster = Full { disk: own.disk && disk.full, ..own };
             accounts.update(&Measured {
                 usage: &usage,

@@ -189,6 +189,10 @@ impl Problems {
             let advice = "Stop no other node until the missing replicas are back.";
             self.add(Warning, "AtRisk", summary, advice, "status --wait");
         }
+        // `NodeFull` covers throttling.
+        for it in status::troubles(status).into_iter().filter(|it| it.code != "Throttled") {
+            self.add(Critical, it.code, it.summary, it.advice, "status");
+        }
         for replica in &status.quarantined {
             let (group, node) = (GroupId(replica.group), replica.node);
             let summary = format!("The replica of {group} on node {node} is quarantined.");

@@ -167,8 +167,8 @@ impl Cluster {
             .args(arguments)
             .output()
             .map_err(|e| e.to_string())?;
-        // 3 and 4: there is an answer, and some groups have no leader or are at risk.
-        if !matches!(out.status.code(), Some(0 | 3 | 4)) {
+        // 3, 4 and 8: there is an answer, but the cluster has a problem.
+        if !matches!(out.status.code(), Some(0 | 3 | 4 | 8)) {
             return Err(String::from_utf8_lossy(&out.stderr).into_owned());
         }
         serde_json::from_slice(&out.stdout).map_err(|e| e.to_string())
@@ -188,8 +188,8 @@ impl Cluster {
             }
         }
         let errors = String::from_utf8_lossy(&out.stderr);
-        // 3 and 4: there is an answer, and some groups have no leader or are at risk.
-        let is_answer = matches!(out.status.code(), Some(0 | 3 | 4));
+        // 3, 4 and 8: there is an answer, but the cluster has a problem.
+        let is_answer = matches!(out.status.code(), Some(0 | 3 | 4 | 8));
         assert!(is_answer, "status ended with {}: {errors}", out.status);
         String::from_utf8(out.stdout).expect("status is text")
     }

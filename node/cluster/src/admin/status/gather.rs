@@ -69,6 +69,8 @@ fn node_lines(members: Vec<Member>, answers: &BTreeMap<u64, NodeStatus>) -> Vec<
             clock_agreed: answer.is_some_and(|a| a.clock_agreed),
             disk_full: answer.is_some_and(|a| a.disk_full),
             memory_full: answer.is_some_and(|a| a.memory_full),
+            throttles: answer.is_some_and(|a| a.throttles),
+            tier: answer.and_then(|a| a.tier.clone()),
             disk_total_bytes: answer.and_then(|a| a.disk_total_bytes),
             disk_free_bytes: answer.and_then(|a| a.disk_free_bytes),
             certificates: answer.map(|a| a.certificates.clone()).unwrap_or_default(),

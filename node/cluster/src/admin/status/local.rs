@@ -14,7 +14,7 @@ use raft::quarantine::Quarantine;
 use raft::types::{GroupId, NodeId};
 
 use super::{Member, NodeStatus, Page, QuarantinedReplica, Replica};
-use crate::admin::{Admin, pb};
+use crate::admin::{Admin, pb, tier};
 
 /// Timeout for listing the groups on disk. A checkpoint write can block the listing.
 const DISK_TIMEOUT: Duration = Duration::from_millis(500);
@@ -60,6 +60,9 @@ pub(crate) async fn of_node(
         clock_agreed: clock.agreed,
         disk_full: full.disk,
         memory_full: full.memory,
+        throttles: admin.node.watched.throttles_accounts()
+            || admin.node.groups.shortages().of(admin.node.groups.me()).is_some(),
+        tier: is_first.then(|| tier::state(&admin.node.groups)).flatten(),
         disk_total_bytes: space.map(|space| space.total_bytes),
         disk_free_bytes: space.map(|space| space.free_bytes),
         certificates: certificates(admin),

@@ -17,6 +17,7 @@ mod levels;
 mod local;
 mod page;
 mod table;
+mod troubles;
 mod unserved;
 
 pub use at_risk::{at_risk, count_at_risk};
@@ -27,6 +28,7 @@ pub use levels::levels;
 pub(crate) use local::of_node;
 pub(crate) use page::Page;
 pub use table::table;
+pub use troubles::{Trouble, damaged_objects, describe_damage, troubles};
 
 /// One node's status.
 #[derive(Debug, Serialize, Deserialize)]
@@ -62,6 +64,12 @@ pub struct NodeStatus {
     /// Whether its memory is full.
     #[serde(default)]
     pub memory_full: bool,
+    /// Whether it throttles any writes for lack of disk or memory.
+    #[serde(default)]
+    pub throttles: bool,
+    /// Its view of tiered storage. Set only on the first page.
+    #[serde(default)]
+    pub tier: Option<pb::TierState>,
     /// The size of its data directory's file system.
     pub disk_total_bytes: Option<u64>,
     /// The space that is left there.

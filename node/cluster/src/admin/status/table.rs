@@ -9,6 +9,7 @@ use raft::types::GroupId;
 
 use super::at_risk::{advice, at_risk, count_at_risk};
 use super::levels::level_line;
+use super::troubles;
 use crate::admin::pb;
 
 /// Formats the cluster status as tables of nodes and groups.
@@ -101,7 +102,7 @@ fn summary(status: &pb::ClusterStatus) -> String {
 
 /// Lists problems that need an operator, and how to fix them.
 fn next_steps(status: &pb::ClusterStatus) -> String {
-    let mut text = advice(status);
+    let mut text = advice(status) + &troubles::advice(status);
     for node in &status.nodes {
         if node.stuck {
             let _ = writeln!(

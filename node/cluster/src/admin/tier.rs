@@ -1,0 +1,64 @@
+//! The node's side of `millrace repair-tier`: it checks an object, and may declare it lost.
+
+use node_core::routing::router::Command;
+use raft::group::DamagedObject;
+use raft::groups::Groups;
+use raft::machine::tier::{ObjectId, Objects};
+use raft::types::GroupId;
+use tonic::Status;
+
+use super::pb;
+use super::service::Service;
+
+impl Service {
+    /// Only an object that this node has just failed to read is declared lost.
+    pub(super) async fn check_tiered_object(
+        &self,
+        request: pb::CheckObjectRequest,
+    ) -> Result<pb::CheckObjectReply, Status> {
+        let (groups, id) = (&self.peer_handler.groups, GroupId(request.group));
+        let name = request.name.parse::<ObjectId>();
+        let name = name.map_err(|()| Status::invalid_argument("that is not an object's name"))?;
+        let bucket = groups.bucket().ok_or_else(|| Status::unavailable("the node is starting"))?;
+        let group = groups.wake(id).await;
+        let group = group.ok_or_else(|| Status::unavailable(format!("{id} is not open")))?;
+        group.note_use();
+        let Some(object) = group.replica().read(|machine| machine.objects()?.get(name)) else {
+            bucket.forget(id, name);
+            return Ok(pb::CheckObjectReply::default());
+        };
+        let damage = bucket.check(id, object).await.map_err(Status::unavailable)?;
+        if damage.is_some() && request.accept_loss {
+            self.router.compare_tier_locations().await.map_err(Status::failed_precondition)?;
+            let (replicas, bytes) = ([groups.me()].into(), Objects::loss(name));
+            let lost = self.router.command(Command { group: id, replicas, bytes, receive: None });
+            lost.await.map_err(|error| Status::unavailable(error.to_string()))?;
+            bucket.forget(id, name);
+        }
+        Ok(pb::CheckObjectReply { is_whole: damage.is_none(), damage: damage.map(describe) })
+    }
+}
+
+/// `None` while the node starts.
+pub(super) fn state(groups: &Groups) -> Option<pb::TierState> {
+    let bucket = groups.bucket()?;
+    let health = bucket.health();
+    Some(pb::TierState {
+        location: bucket.location().unwrap_or_default(),
+        error: health.error.unwrap_or_default(),
+        damaged: health.damaged.into_iter().map(describe).collect(),
+    })
+}
+
+fn describe(damage: DamagedObject) -> pb::DamagedObject {
+    let DamagedObject { group, object, is_missing } = damage;
+    pb::DamagedObject {
+        group: group.0,
+        name: object.id.to_string(),
+        is_missing,
+        first: object.first,
+        end: object.end,
+        oldest_ms: object.oldest.0,
+        newest_ms: object.newest.0,
+    }
+}
