@@ -34,9 +34,6 @@ MIB = 1 << 20
 # Ballast leaves the stream less room than it needs.
 DISK, TOTAL = 256 * MIB, 48 * MIB
 RECORD, BATCH = 12 << 10, 64
-# Nodes sample their free space every 150 ms. Real disks keep gigabytes for what arrives meanwhile,
-# and these only a few MiB, so the load is scaled down with them.
-BYTES_PER_SECOND = 4 * MIB
 MARKER = b"confidential"
 FILLER = base64.b64encode(MARKER + os.urandom(RECORD - 24)).decode()
 DIRECTORY, URLS, ADMINS = pathlib.Path(sys.argv[1]), sys.argv[2::2], sys.argv[3::2]
@@ -153,7 +150,6 @@ def put(batches):
     for batch in batches:
         records = ",".join(f'{{"PartitionKey":"k","Data":"{data(batch * BATCH + n)}"}}' for n in range(BATCH))
         call("PutRecords", f'{{"StreamName":"long","Records":[{records}]}}')
-        time.sleep(RECORD * BATCH / BYTES_PER_SECOND)
 
 
 def reading(kind="TRIM_HORIZON"):
@@ -220,11 +216,17 @@ def a_node_without_the_flag_serves_only_new_records():
     replay(latest, range(BATCH))
 
 
+def is_damaged(question):
+    status, reply = post(URLS[0], "GetRecords", question)
+    assert status in (424, 503), status
+    return reply.get("__type", "").endswith("DataDamaged")
+
+
 def wrong_objects_are_errors_until_they_are_put_right(first, second):
     good = content(first)
     for wrong in (content(second), good[:-1], good[:100] + bytes([good[100] ^ 1]) + good[101:]):
         store.put_object(Bucket="tier", Key=first, Body=wrong)
-        until("a retryable error", lambda: is_unavailable(reading()))
+        until("a permanent error", lambda: is_damaged(reading()))
     store.put_object(Bucket="tier", Key=first, Body=good)
     replay(reading(), range(BATCH))
 
@@ -339,19 +341,20 @@ def only_dead_objects_are_deleted(first):
 store.create_bucket(Bucket="tier")
 nodes = [Node(URLS[n], ADMINS[n], new_disk(n)) for n in range(3)]
 start(range(3))
-with ThreadPoolExecutor() as threads:
-    a_stream_outgrows_the_disks(threads)
-    a_node_without_the_flag_serves_only_new_records()
-    restart(range(3), **{"tier-local-retention-seconds": 0, "tier-object-bytes": MIB})
-    say("restarted")
-    cluster_folder = min(objects()).rsplit("/", 2)[0]
-    others = [threads.submit(part) for part in (video_is_read, a_topic_is_replayed, a_buffer_is_delivered_and_its_objects_expire)]
-    until("the first object to have no orphan beside it", lambda: len(objects(min(objects())[:-16])) == 1)
-    wrong_objects_are_errors_until_they_are_put_right(*sorted(objects())[:2])
-    only_dead_objects_are_deleted(min(objects()))
-    for part in others:
-        part.result()
-assert not any(node.status()["quarantined"] for node in nodes)
-say("read video, a topic and a buffer from the bucket; dead objects are deleted")
-a_backup_restores_tiered_records()
-say("restored a tiered stream from a backup")
+if __name__ == "__main__":
+    with ThreadPoolExecutor() as threads:
+        a_stream_outgrows_the_disks(threads)
+        a_node_without_the_flag_serves_only_new_records()
+        restart(range(3), **{"tier-local-retention-seconds": 0, "tier-object-bytes": MIB})
+        say("restarted")
+        cluster_folder = min(objects()).rsplit("/", 2)[0]
+        others = [threads.submit(part) for part in (video_is_read, a_topic_is_replayed, a_buffer_is_delivered_and_its_objects_expire)]
+        until("the first object to have no orphan beside it", lambda: len(objects(min(objects())[:-16])) == 1)
+        wrong_objects_are_errors_until_they_are_put_right(*sorted(objects())[:2])
+        only_dead_objects_are_deleted(min(objects()))
+        for part in others:
+            part.result()
+    assert not any(node.status()["quarantined"] for node in nodes)
+    say("read video, a topic and a buffer from the bucket; dead objects are deleted")
+    a_backup_restores_tiered_records()
+    say("restored a tiered stream from a backup")

@@ -8,11 +8,21 @@ use harness::{Cluster, Load};
 use crate::tools::seaweed::Seaweed;
 use crate::tools::venv;
 
-/// The script decides when servers start and die.
 #[test]
 fn more_than_the_disks_hold_is_replayed_in_order() {
+    let cluster = pass("tiering.py");
+    assert!((0..3).any(|node| cluster.log(node).contains("this node has no --tier-url")));
+}
+
+#[test]
+fn every_trouble_of_the_tier_is_shown_and_has_a_way_out() {
+    pass("tier_troubles.py");
+}
+
+/// The script decides when servers start and die.
+fn pass(name: &str) -> Cluster {
     Load::Busy.reserve();
-    let mut script = venv::script("tiering.py");
+    let mut script = venv::script(name);
     let (mut store, mut cluster) = (Seaweed::start(), Cluster::describe_only(3));
     cluster.set_environment(&[("MILLRACE_UNLIMITED_SHARDS", "true")]);
     script.envs(store.variables()).arg(cluster.directory());
@@ -39,5 +49,5 @@ fn more_than_the_disks_hold_is_replayed_in_order() {
         writeln!(answers).unwrap();
     }
     assert!(child.wait().unwrap().success());
-    assert!((0..3).any(|node| cluster.log(node).contains("this node has no --tier-url")));
+    cluster
 }
