@@ -274,7 +274,9 @@ impl<'a> Rounds<'a> {
         });
         let lost = saved.lost.first().map(|first| {
             let count = saved.lost.len();
-            format!("tiered objects are missing or damaged: {count}, beginning with {first}")
+            format!(
+                "tiered objects are missing or damaged: {count}, beginning with {id:020}/{first}"
+            )
         });
         [failed, lost].into_iter().flatten().reduce(|one, other| format!("{one}; {other}"))
     }
