@@ -164,12 +164,13 @@ fn dev_leaves_the_directory_of_an_earlier_build_untouched() {
     assert_untouched(data, &before);
 }
 
-/// Earlier builds wrote formats 1 to 3, and some of them had a level 1 too.
+/// Earlier builds wrote no second copy, and some of them had a level 1 too.
 #[test]
 fn a_data_directory_of_an_earlier_build_is_rejected_and_left_untouched() {
     let mut cluster = Cluster::start(1);
     // A start would repair the log of a killed node.
     cluster.kill(0);
+    std::fs::remove_file(cluster.data(0).join("node.json.copy")).unwrap();
     let file = cluster.data(0).join("node.json");
     let mut identity: Value = serde_json::from_slice(&std::fs::read(&file).unwrap()).unwrap();
     for (format, level) in [(1, Value::Null), (2, 1.into()), (3, 17.into())] {

@@ -76,7 +76,8 @@ impl Core {
         config.node_id = identity.node();
         let clock = AgreedClock::new(env.clock.clone(), config.node_id);
         env.clock = clock.clone();
-        identity.own_log(&config.data_dir.join("wal"))?;
+        let log = config.data_dir.join("wal");
+        identity.own_log(&log)?;
         let me = record(&config, &identity, env.level);
         fit_disk(&mut config, &env);
         let identity = Arc::new(Mutex::new(identity));
@@ -84,6 +85,7 @@ impl Core {
         peers.require_level(identity.lock().level());
         peers.set_own_address(&me.peer_address);
         let groups = open_groups(&config, &env, &peers)?;
+        identity.lock().repair_copies(&log)?;
         if let Some(keys) = &config.master_keys {
             identity.lock().rotate_master_key(keys)?;
         }

@@ -10,7 +10,7 @@ use raft::env::encryption::{Cipher, MasterKeys};
 use raft::types::NodeId;
 
 use super::contents::Contents;
-use super::{FILE, Identity, IdentityError, check_level, load, read};
+use super::{Identity, IdentityError, check_level, find, load};
 
 /// Held while a data key is created, so that two processes cannot end up with different ones.
 const CREATION_LOCK: &str = "node.lock";
@@ -27,7 +27,7 @@ impl Identity {
         keys: &MasterKeys,
     ) -> Result<(), IdentityError> {
         let io = |e| IdentityError::Io(directory.to_owned(), e);
-        let is_new = || read(env, &directory.join(FILE)).map(|file| file.is_none()).map_err(io);
+        let is_new = || find(env, directory).map(|contents| contents.is_none());
         env.disk.create_dir_all(directory).map_err(io)?;
         if !is_new()? {
             return Ok(());
@@ -73,7 +73,7 @@ impl Identity {
         let new = keys.rewrap(&old).map_err(|e| IdentityError::Key(directory.clone(), e))?;
         let failed = |e| IdentityError::Rotation(directory, old.master_key_id.clone(), e);
         let Some(new) = new else {
-            // The previous process may have died between its rename and its sync.
+            // The previous process may have died between a rename and its sync.
             self.env.disk.sync_dir(&self.directory).map_err(failed)?;
             tracing::info!(master_key_id = old.master_key_id, "the data directory is encrypted");
             return Ok(());

@@ -18,6 +18,12 @@ pub enum IdentityError {
     /// The file is malformed.
     #[error("{0} cannot be read: {1}")]
     Malformed(PathBuf, String),
+    /// Neither copy of the file has a valid checksum.
+    #[error(
+        "{0} and {0}.copy are both damaged or missing: restore one of them, or start the node \
+         with an empty data directory and a new id (--renumber)"
+    )]
+    Damaged(PathBuf),
     /// Another build wrote the directory, in a format that this one cannot read.
     #[error(
         "{0} has format {1}, and this version of Millrace reads only format {FORMAT}: run the \

@@ -11,12 +11,21 @@ const PAUSE: Duration = Duration::from_secs(1);
 
 /// Creates or replaces a file. The change is durable on return.
 pub fn replace(env: &Env, directory: &Path, name: &str, bytes: &[u8]) -> io::Result<()> {
-    let fresh = directory.join(format!("{name}.new"));
-    let file = env.disk.open(&fresh, true)?;
+    stage(env, directory, name, bytes)?;
+    commit(env, directory, name)
+}
+
+/// Writes the next contents of a file under another name.
+pub(super) fn stage(env: &Env, directory: &Path, name: &str, bytes: &[u8]) -> io::Result<()> {
+    let file = env.disk.open(&directory.join(format!("{name}.new")), true)?;
     file.allocate(bytes.len() as u64)?;
     file.write_all_at(bytes, 0)?;
-    file.sync_data()?;
-    env.disk.rename(&fresh, &directory.join(name))?;
+    file.sync_data()
+}
+
+/// Durably replaces a file with its staged contents.
+pub(super) fn commit(env: &Env, directory: &Path, name: &str) -> io::Result<()> {
+    env.disk.rename(&directory.join(format!("{name}.new")), &directory.join(name))?;
     env.disk.sync_dir(directory)
 }
 

@@ -3,8 +3,11 @@
 
 use std::path::Path;
 
+use raft::env::is_no_space;
+
 use super::contents::Contents;
-use super::{Identity, IdentityError, read, replace};
+use super::copies::{Copies, Found};
+use super::{FILE, Identity, IdentityError};
 
 /// A file in the log directory that holds the owner's incarnation.
 const LOG_OWNER: &str = "owner";
@@ -14,19 +17,22 @@ impl Identity {
     /// node. Call it before opening the log. A node that lost its log could vote twice in a term.
     ///
     /// # Errors
-    /// [`IdentityError::LogLost`] and [`IdentityError::LogOfAnother`]. The node must not start
-    /// after either.
+    /// If the log is lost, or is not known to be this node's. The node must not start then.
     pub(crate) fn own_log(&mut self, log: &Path) -> Result<(), IdentityError> {
         let io = |e| IdentityError::Io(log.to_owned(), e);
-        let own = self.contents.incarnation.as_bytes();
-        match read(&self.env, &log.join(LOG_OWNER)).map_err(io)? {
-            Some(owner) if owner != own => return Err(IdentityError::LogOfAnother(log.to_owned())),
-            Some(_) => {}
-            None if self.contents.has_log => return Err(IdentityError::LogLost(log.to_owned())),
-            None => {
+        let own = serde_json::json!({ "incarnation": self.contents.incarnation }).to_string();
+        let owner = Copies::new(&self.env, log, LOG_OWNER);
+        match owner.read().map_err(io)? {
+            Found::Good(json) if json == own.as_bytes() => {}
+            Found::Good(_) => return Err(IdentityError::LogOfAnother(log.to_owned())),
+            Found::Damaged(_) => return Err(IdentityError::Damaged(log.join(LOG_OWNER))),
+            Found::Absent if self.contents.has_log => {
+                return Err(IdentityError::LogLost(log.to_owned()));
+            }
+            Found::Absent => {
                 self.env.disk.create_dir_all(log).map_err(io)?;
                 self.env.disk.sync_dir(&self.directory).map_err(io)?;
-                replace(&self.env, log, LOG_OWNER, own).map_err(io)?;
+                owner.write(own.as_bytes()).map_err(io)?;
             }
         }
         if self.contents.has_log {
@@ -34,5 +40,23 @@ impl Identity {
         }
         let owning = Contents { has_log: true, ..self.contents.clone() };
         self.become_durably(owning).map_err(io)
+    }
+
+    /// Restores the identity file and the owner file of `log` from their other copies, where
+    /// needed. Call it only with the log's lock, or it could undo a running node's write.
+    ///
+    /// # Errors
+    /// If the disk fails. A full disk only postpones the repair until the next start.
+    pub(crate) fn repair_copies(&self, log: &Path) -> Result<(), IdentityError> {
+        for (directory, name) in [(self.directory.as_path(), FILE), (log, LOG_OWNER)] {
+            match Copies::new(&self.env, directory, name).repair() {
+                Ok(()) => {}
+                Err(error) if is_no_space(&error) => {
+                    tracing::warn!(%error, file = name, "cannot restore a file from its other copy");
+                }
+                Err(error) => return Err(IdentityError::Io(directory.to_owned(), error)),
+            }
+        }
+        Ok(())
     }
 }

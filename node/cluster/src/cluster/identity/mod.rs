@@ -2,6 +2,7 @@
 //!
 //! The file holds the directory's incarnation, the cluster id and, before bootstrap, the node's
 //! promise to a founder. It also records whether the node has a log, which may be on another disk.
+//! No peer has this file, so it is stored twice (`copies.rs`).
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -12,8 +13,10 @@ use raft::feature_level::{Level, LevelError};
 use raft::types::NodeId;
 
 use contents::{Contents, FORMAT};
+use copies::{Copies, Found};
 
 mod contents;
+mod copies;
 mod data_key;
 mod error;
 mod files;
@@ -143,7 +146,7 @@ impl Identity {
     /// lose.
     fn become_durably(&mut self, contents: Contents) -> io::Result<()> {
         let bytes = serde_json::to_vec_pretty(&contents).map_err(io::Error::other)?;
-        replace(&self.env, &self.directory, FILE, &bytes)?;
+        Copies::new(&self.env, &self.directory, FILE).write(&bytes)?;
         self.contents = contents;
         Ok(())
     }
@@ -155,13 +158,12 @@ impl Identity {
     pub fn open(env: &Env, directory: &Path, node: NodeId) -> Result<Identity, IdentityError> {
         let io = |e| IdentityError::Io(directory.to_owned(), e);
         env.disk.create_dir_all(directory).map_err(io)?;
-        let Some(bytes) = read(env, &directory.join(FILE)).map_err(io)? else {
+        let Some(contents) = find(env, directory)? else {
             if env.cipher.is_enabled() {
                 return Err(missing(directory));
             }
             return Identity::create(env, directory, node, None).map_err(io);
         };
-        let contents = parse(directory, &bytes)?;
         check_level(env, directory, &contents)?;
         data_key::check_cipher(env, directory, &contents)?;
         if contents.spent {
@@ -189,11 +191,7 @@ impl Identity {
     /// # Errors
     /// If its identity is unreadable, or has another format or a higher level.
     pub fn check(env: &Env, directory: &Path) -> Result<(), IdentityError> {
-        let bytes = read(env, &directory.join(FILE));
-        match bytes.map_err(|e| IdentityError::Io(directory.to_owned(), e))? {
-            Some(bytes) => check_level(env, directory, &parse(directory, &bytes)?),
-            None => Ok(()),
-        }
+        find(env, directory)?.map_or(Ok(()), |contents| check_level(env, directory, &contents))
     }
 
     fn create(
@@ -271,9 +269,21 @@ impl Identity {
 
 /// Reads the file, which must exist.
 fn load(env: &Env, directory: &Path) -> Result<Contents, IdentityError> {
-    let bytes = read(env, &directory.join(FILE));
-    let bytes = bytes.map_err(|e| IdentityError::Io(directory.to_owned(), e))?;
-    parse(directory, &bytes.ok_or_else(|| missing(directory))?)
+    find(env, directory)?.ok_or_else(|| missing(directory))
+}
+
+/// Reads the file or its copy, if there is one.
+fn find(env: &Env, directory: &Path) -> Result<Option<Contents>, IdentityError> {
+    let found = Copies::new(env, directory, FILE).read();
+    match found.map_err(|e| IdentityError::Io(directory.to_owned(), e))? {
+        Found::Absent => Ok(None),
+        Found::Good(json) => parse(directory, &json).map(Some),
+        // Earlier formats have no checksum.
+        Found::Damaged(bytes) => match parse(directory, &bytes) {
+            Err(error @ IdentityError::Format(..)) => Err(error),
+            _ => Err(IdentityError::Damaged(directory.join(FILE))),
+        },
+    }
 }
 
 fn missing(directory: &Path) -> IdentityError {

@@ -5,6 +5,7 @@ use raft::env::encryption::MasterKeys;
 use super::*;
 
 const ME: NodeId = NodeId(4);
+const COPY: &str = "node.json.copy";
 
 fn open(directory: &Path) -> Identity {
     Identity::open(&Env::real().unwrap(), directory, ME).unwrap()
@@ -89,9 +90,65 @@ fn a_log_is_taken_only_by_the_node_that_began_it() {
     std::fs::rename(&aside, &log).unwrap();
     open(directory.path()).own_log(&log).unwrap();
 
-    std::fs::remove_file(directory.path().join(FILE)).unwrap();
+    for name in [FILE, COPY] {
+        std::fs::remove_file(directory.path().join(name)).unwrap();
+    }
     let foreign = open(directory.path()).own_log(&log);
     assert!(matches!(foreign, Err(IdentityError::LogOfAnother(_))), "{foreign:?}");
+}
+
+#[test]
+fn any_damage_of_one_copy_is_repaired() {
+    let directory = tempfile::tempdir().unwrap();
+    let (env, log) = (Env::real().unwrap(), directory.path().join("wal"));
+    let mut first = open(directory.path());
+    first.own_log(&log).unwrap();
+    first.belong("cluster", Vec::new()).unwrap();
+    let start = || {
+        let mut identity = Identity::open(&env, directory.path(), ME).unwrap();
+        identity.own_log(&log).unwrap();
+        assert_eq!(format!("{:?}", identity.contents), format!("{:?}", first.contents));
+        identity
+    };
+    for name in [FILE, COPY, "wal/owner", "wal/owner.copy"] {
+        let file = directory.path().join(name);
+        let good = std::fs::read(&file).unwrap();
+        for at in 0..good.len() {
+            let mut flipped = good.clone();
+            flipped[at] ^= 1;
+            for bytes in [&flipped[..], &good[..at]] {
+                std::fs::write(&file, bytes).unwrap();
+                start();
+            }
+        }
+        start().repair_copies(&log).unwrap();
+        assert_eq!(std::fs::read(&file).unwrap(), good);
+        std::fs::remove_file(&file).unwrap();
+        start().repair_copies(&log).unwrap();
+        assert_eq!(std::fs::read(&file).unwrap(), good);
+    }
+}
+
+#[test]
+fn two_damaged_copies_are_not_taken_for_a_new_directory() {
+    let directory = tempfile::tempdir().unwrap();
+    open(directory.path());
+    std::fs::write(directory.path().join(FILE), "").unwrap();
+    std::fs::remove_file(directory.path().join(COPY)).unwrap();
+    let opened = Identity::open(&Env::real().unwrap(), directory.path(), ME);
+    assert!(matches!(opened, Err(IdentityError::Damaged(_))));
+}
+
+#[test]
+fn a_newer_format_is_rejected_beside_an_outdated_copy() {
+    let directory = tempfile::tempdir().unwrap();
+    let mut identity = open(directory.path());
+    let outdated = std::fs::read(directory.path().join(COPY)).unwrap();
+    let newer = Contents { format: FORMAT + 1, ..identity.contents.clone() };
+    identity.become_durably(newer).unwrap();
+    std::fs::write(directory.path().join(COPY), outdated).unwrap();
+    let opened = Identity::open(&Env::real().unwrap(), directory.path(), ME);
+    assert!(matches!(opened, Err(IdentityError::Format(..))));
 }
 
 #[test]
@@ -173,6 +230,11 @@ fn a_failed_rotation_is_an_error_and_keeps_the_old_key() {
     open(&[1]).unwrap();
     std::fs::remove_dir(obstacle).unwrap();
     open(&[2, 1]).unwrap();
+    open(&[2]).unwrap();
+    assert!(matches!(open(&[1]), Err(IdentityError::Key(..))));
+
+    // The copy has the new wrapping, too.
+    std::fs::remove_file(directory.path().join(FILE)).unwrap();
     open(&[2]).unwrap();
     assert!(matches!(open(&[1]), Err(IdentityError::Key(..))));
 }
