@@ -50,6 +50,7 @@ impl Storage {
         let segment_bytes = wrong.within("--segment-bytes", self.segment_bytes, SEGMENT_BYTES);
         WalOptions {
             segment_bytes,
+            headroom_bytes: segment_bytes / 2,
             discards_damage: self.discard_damaged_log,
             ..WalOptions::default()
         }

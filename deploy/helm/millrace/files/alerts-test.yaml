@@ -437,6 +437,20 @@ tests:
           - labels: ALERTS{alertname="MillraceTieredStorageFails", alertstate="firing", severity="warning", instance="one", operation="upload"}
             value: 1
 
+  - name: a tiered object that stays missing, beside one that was put back at once
+    interval: 1m
+    input_series:
+      - series: millrace_tier_objects_damaged{instance="one"}
+        values: 1x10
+      - series: millrace_tier_objects_damaged{instance="two"}
+        values: 1x2 0x8
+    promql_expr_test:
+      - expr: ALERTS{alertname="MillraceTieredObjectDamaged"}
+        eval_time: 8m
+        exp_samples:
+          - labels: ALERTS{alertname="MillraceTieredObjectDamaged", alertstate="firing", severity="critical", instance="one"}
+            value: 1
+
   - name: a damaged checkpoint that is kept until there is another state
     interval: 1m
     input_series:
@@ -590,6 +604,20 @@ tests:
         eval_time: 45m
         exp_samples:
           - labels: ALERTS{alertname="MillraceDeliveryStreamStuck", alertstate="firing", stream="stuck", severity="warning"}
+            value: 1
+
+  - name: a Flink application that keeps failing, and one that recovers
+    interval: 1m
+    input_series:
+      - series: millrace_flink_application_failing{instance="one", application="broken"}
+        values: 1x15
+      - series: millrace_flink_application_failing{instance="one", application="brief"}
+        values: 0x7 1 1 1 0x4
+    promql_expr_test:
+      - expr: ALERTS{alertname="MillraceFlinkApplicationFails", alertstate="firing"}
+        eval_time: 10m
+        exp_samples:
+          - labels: ALERTS{alertname="MillraceFlinkApplicationFails", alertstate="firing", application="broken", severity="warning"}
             value: 1
 
   - name: a scaling back end that keeps failing, and one that recovers
