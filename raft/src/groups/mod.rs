@@ -66,7 +66,7 @@ pub enum StartError {
     /// The log has lost both copies of what it said.
     #[error(
         "{0}. Put the log's files back if you have them. Otherwise start this node once with \
-         --discard-damaged-log: it keeps its checkpoints, and gets the rest from the other nodes"
+         --discard-damaged-log: it gives up the damaged part, and asks the other nodes for it"
     )]
     DamagedLog(WalError),
     /// The checkpoints.

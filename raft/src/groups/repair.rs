@@ -12,6 +12,7 @@ use bytes::Bytes;
 use futures::StreamExt;
 use tokio::sync::Notify;
 use tokio::time::Instant;
+use tonic::{Code, Status};
 
 use super::Groups;
 use crate::group::{Group, GroupDeps, Others, Replica};

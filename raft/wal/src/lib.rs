@@ -88,7 +88,8 @@ impl Wal {
             .clamp(*allowed.start(), *allowed.end());
         let recover = || {
             let (mut directory, segments) = Directory::open(env, path, options.segment_bytes)?;
-            replay::replay(&mut directory, segments, &env.cipher).map(|found| (directory, found))
+            replay::replay(&mut directory, segments, &env.cipher, options.discards_damage)
+                .map(|found| (directory, found))
         };
         let (directory, recovered) = match recover() {
             Err(error) if options.discards_damage && error.is_damage() => {

@@ -23,8 +23,8 @@ pub struct WalOptions {
     /// With more than this queued,
     /// [`GroupLog::wait_for_capacity`](super::GroupLog::wait_for_capacity) waits.
     pub queue_bytes_max: usize,
-    /// Whether a log that is damaged beyond its outlines is set aside. The log then starts empty
-    /// and in doubt, instead of being rejected.
+    /// Whether a log that is damaged beyond its outlines opens in doubt, instead of being rejected.
+    /// It ends before damage in its last segment. For any other, all of it is set aside.
     pub discards_damage: bool,
     /// Called after each batch, for metrics.
     pub observer: Option<BatchObserver>,

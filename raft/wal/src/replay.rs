@@ -3,8 +3,9 @@
 //! A batch that cannot be read is one of four things:
 //! - It is in the outline. It is replayed from there, and only the bodies of entries may be lost.
 //! - It is the last one, and not sealed: a torn write, which was never acknowledged.
-//! - It is too new for the outline, and more may follow. The log ends there, and is *in doubt*.
-//! - Otherwise both of its copies are lost, and the log is rejected.
+//! - It is too new for the outline, and its file is short or missing. The log ends there, and is
+//!   *in doubt*.
+//! - Otherwise nothing tells what it had, and the log is rejected.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -38,11 +39,13 @@ pub(super) struct Recovered {
     pub(super) tail: Tail,
 }
 
-/// Reads all segments and leaves the last one ready to be written.
+/// Reads all segments and leaves the last one ready to be written. With `may_cut`, damage in the
+/// last one that no outline covers ends the log.
 pub(super) fn replay(
     directory: &mut Directory,
     mut segments: Vec<Segment>,
     cipher: &Cipher,
+    may_cut: bool,
 ) -> Result<Recovered, WalError> {
     let newest = segments.last().map_or(0, Segment::sequence);
     let mut is_in_doubt = newest < directory.manifest.prepared();
@@ -68,11 +71,11 @@ pub(super) fn replay(
     let mut replay = Replay { cipher, outlines: &outlines, groups: BTreeMap::new(), live };
     let (mut used, mut next) = replay.segments(first, segments)?;
     let (active, end) = used.last().expect("the first segment is used");
-    reject_lost_batches(directory, end)?;
-
-    let is_cut_off = end.hides_batches(active)?;
+    let lost = reject_lost_batches(directory, end);
+    let is_cut_off =
+        (lost.is_err() && may_cut) || lost.and_then(|()| end.hides(active, may_cut))?;
     let next_hides = match &next {
-        Some((next, at)) => at.hides_batches(next)?,
+        Some((next, at)) => at.hides(next, may_cut)?,
         None => false,
     };
     is_in_doubt |= is_cut_off || next_hides;
@@ -163,12 +166,18 @@ struct End {
 type Replayed = (Arc<Segment>, End);
 
 impl End {
-    /// Whether more than a torn write may be lost behind it.
-    fn hides_batches(&self, segment: &Segment) -> Result<bool, WalError> {
+    /// Whether more than a torn write may be lost behind it. Unless it `may_cut` them off, batches
+    /// that are still there are an error: they may be the only copy of what was acknowledged.
+    fn hides(&self, segment: &Segment, may_cut: bool) -> Result<bool, WalError> {
         Ok(match self.torn {
             _ if planted(Bug::RotAsTornTail) => false,
             Some((_, CUT_SHORT)) => true,
-            Some(_) => Scanner::new(segment)?.later_batch(self.position)?.is_some(),
+            Some(_) => match Scanner::new(segment)?.later_batch(self.position)? {
+                Some(later) if !may_cut => {
+                    return Err(self.error(&format!("batch {later} follows")));
+                }
+                later => later.is_some(),
+            },
             None => false,
         })
     }

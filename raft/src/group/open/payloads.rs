@@ -53,7 +53,6 @@ impl Opening<'_> {
             }
             if lost.len() == before || accepts {
                 restoring = self.step(restoring, Restoring::commit).await?;
-                tracing::warn!(group = %id, payloads = numbers.len(), "restored a lost chunk");
                 continue;
             }
             restoring = self.step(restoring, |it, _| it.skip()).await?;
@@ -62,6 +61,9 @@ impl Opening<'_> {
             if self.closed != Closed::Damaged {
                 break;
             }
+        }
+        if lost.is_empty() {
+            tracing::warn!(group = %id, "restored lost payloads from the other replicas");
         }
         Ok(Loss::runs(&lost, Loss::Payloads).collect())
     }
