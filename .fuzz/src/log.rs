@@ -67,6 +67,11 @@ impl Log {
         Ok(Log { wal, work })
     }
 
+    /// Whether it knows of entries that it cannot read.
+    pub fn lacks_entries(&self) -> bool {
+        self.wal.groups().into_iter().any(|id| !self.wal.group(id).damaged().is_empty())
+    }
+
     /// What it says.
     pub fn state(&self) -> State {
         let group = |id| {

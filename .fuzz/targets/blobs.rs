@@ -40,7 +40,11 @@ fuzz_target!(|data: &[u8]| {
         damage_rows(&rows, &mut recipe);
     }
     let store = open(&rows, &MemoryDisk::with(files));
-    let Some(loaded) = store.load(GROUP).expect("the store works") else {
+    let loaded = match store.load(GROUP) {
+        Err(raft::store::StoreError::Incomplete(_)) => None,
+        loaded => loaded.expect("the store works"),
+    };
+    let Some(loaded) = loaded else {
         assert!(!is_whole);
         return;
     };

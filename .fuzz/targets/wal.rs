@@ -29,6 +29,9 @@ fuzz_target!(|data: &[u8]| {
             return;
         }
     };
+    if log.lacks_entries() {
+        return assert!(!is_whole);
+    }
     let found = log.state();
     if is_whole {
         assert_eq!(Some(&found), states.last());

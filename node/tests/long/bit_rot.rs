@@ -97,7 +97,7 @@ fn lost_files_are_replaced() {
     fill(&cluster, 2);
     let letters = NODES.map(|node| cluster.data(node).join("letters"));
     let await_copies = |cluster: &Cluster, node: usize, copies: usize| {
-        let count = || cluster.log(node).matches("the state was fetched").count();
+        let count = || cluster.log(node).matches("restored lost payloads").count();
         poll::until(LIMIT, "a new copy", || (count() >= copies).then_some(())).unwrap();
     };
     for node in NODES {
@@ -176,12 +176,13 @@ fn read_all(cluster: &Cluster, records: u64) {
     }
 }
 
-/// The files below a directory, by name.
+/// The files below a directory, by name, without the second names of claims.
 fn open_all(path: &Path) -> Vec<File> {
     let Ok(entries) = fs::read_dir(path) else {
         return vec![OpenOptions::new().read(true).write(true).open(path).unwrap()];
     };
     let mut paths: Vec<_> = entries.map(|entry| entry.unwrap().path()).collect();
+    paths.retain(|path| !path.ends_with("claims"));
     paths.sort();
     paths.iter().flat_map(|path| open_all(path)).collect()
 }

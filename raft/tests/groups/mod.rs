@@ -5,6 +5,7 @@ mod ahead;
 mod aside;
 mod cache;
 mod cluster;
+mod damage;
 mod elections;
 mod epochs;
 mod faults;

@@ -156,9 +156,10 @@ async fn a_torn_patch_is_written_again_and_goes_with_its_file() {
 async fn a_replica_of_another_epoch_gives_no_copy() {
     let cluster = Cluster::start().await;
     for (epoch, number, is_given) in [(0, 1, true), (1, 1, false), (0, u64::MAX, false)] {
-        let request = pb::PayloadRequest { epoch, number, ..Default::default() };
-        let reply = cluster.nodes[1].groups.service(GROUP).read_payload(request).await;
-        assert_eq!(reply.is_ok(), is_given, "{reply:?}");
+        let request = pb::PayloadRequest { epoch, numbers: vec![number], ..Default::default() };
+        let reply = cluster.nodes[1].groups.service(GROUP).give_payloads(request).await;
+        let has_record = reply.as_ref().is_ok_and(|reply| !reply.records[0].is_empty());
+        assert_eq!(has_record, is_given, "{reply:?}");
     }
     assert_eq!(cluster.replicas[1].fault(), None);
 }
@@ -189,4 +190,14 @@ async fn a_replica_that_lost_a_file_stops_only_when_the_others_are_intact() {
     assert_eq!(cluster.replicas[1].fault(), None);
     open(&cluster.nodes[2]).await.unwrap();
     until("it is not replaced", || cluster.replicas[1].fault().is_some()).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn replicas_that_all_lost_a_file_close_one_at_a_time() {
+    let cluster = Cluster::start().await;
+    for node in 0..3 {
+        fs::remove_file(cluster.path(node, "1")).unwrap();
+    }
+    futures::future::join_all((0..3).map(|node| cluster.scrub(node, 1 << 20))).await;
+    assert_eq!(cluster.replicas.iter().filter(|group| group.fault().is_some()).count(), 1);
 }

@@ -137,7 +137,7 @@ fn a_whole_checkpoint_that_meets_damage_leaves_the_old_one() {
 }
 
 #[test]
-fn a_checkpoint_whose_payloads_cannot_be_found_is_put_aside_with_them() {
+fn a_checkpoint_whose_payloads_cannot_be_found_stays_with_all_its_files() {
     let damages: [fn(&Path); 3] = [
         // Both copies of each list.
         |file| (16..std::fs::read(file).unwrap().len()).for_each(|at| flip(file, at)),
@@ -152,11 +152,11 @@ fn a_checkpoint_whose_payloads_cannot_be_found_is_put_aside_with_them() {
         assert!(all.len() > 2, "{all:?}");
         damage(&all[1]);
         let left = files(dir.path());
-        assert!(store.load(GROUP).unwrap().is_none());
-        assert_eq!(store.groups().unwrap(), [], "it is not found again either");
-        assert_eq!(store.aside().len(), 1);
+        assert!(matches!(store.load(GROUP), Err(StoreError::Incomplete(_))));
         drop(store);
         let store = BlobStore::open(rows, Arc::new(StdDisk), dir.path(), OPTIONS).unwrap();
+        store.remove_leftovers(|_| false).unwrap();
+        assert_eq!(store.groups().unwrap(), [GROUP]);
         assert_eq!(files(dir.path()), left, "nothing goes before there is another state");
         // A whole state of another replica.
         let mut machine = Machine::new(MachineKind::Queue);
@@ -174,13 +174,15 @@ fn files_of_nobody_go_when_the_store_is_opened_or_the_group_is_loaded() {
     let (machine, store) = backlog(dir.path(), &rows);
     let all = files(dir.path());
     // As if the node had died before the rows named them.
-    for stray in [dir.path().join("7/99"), dir.path().join("8/1")] {
+    for stray in [dir.path().join("7/99"), dir.path().join("8/1"), dir.path().join("9/1")] {
         std::fs::create_dir_all(stray.parent().unwrap()).unwrap();
         std::fs::write(&stray, b"half a payload").unwrap();
     }
     drop(store);
     let store = BlobStore::open(rows, Arc::new(StdDisk), dir.path(), OPTIONS).unwrap();
+    store.remove_leftovers(|group| group.0 == 9).unwrap();
     assert!(!dir.path().join("8/1").exists());
+    assert!(dir.path().join("9/1").exists(), "its checkpoint is only absent");
     let (header, again) = store.load_machine(GROUP, MachineKind::Queue).unwrap().unwrap();
     assert_eq!(files(dir.path()), all);
     assert_eq!(header, "header");

@@ -49,7 +49,7 @@ fn a_damaged_byte_is_noticed_wherever_it_is() {
     let disk = CrashDisk::default();
     let (states, ends, path) = three_commits(&disk);
     for at in 0..ends[2] {
-        let (store, disk) = damaged(&disk, &path, |bytes| bytes[at] ^= 1 << (at % 8));
+        let (store, disk) = damaged(&disk, &path, |bytes| bytes[at] ^= 0x11 << (at % 4));
         let found = store.load(GROUP);
         if (8..12).contains(&at) && matches!(found, Err(StoreError::TooNew(_))) {
             panic!("the head's checksum covers its version");
@@ -65,6 +65,34 @@ fn a_damaged_byte_is_noticed_wherever_it_is() {
             assert_eq!(kept.len(), ends[2], "byte {at}: it is kept as it is");
         }
     }
+}
+
+#[test]
+fn a_flipped_bit_is_corrected_wherever_it_is() {
+    let disk = CrashDisk::default();
+    let (states, ends, path) = three_commits(&disk);
+    for at in 0..ends[2] {
+        let (store, changed) = damaged(&disk, &path, |bytes| bytes[at] ^= 1 << (at % 8));
+        assert_eq!(store.load(GROUP).unwrap().as_ref(), Some(&states[2]), "byte {at}");
+        assert!(changed.read(&path) == disk.read(&path), "byte {at} is written again");
+    }
+}
+
+#[test]
+fn no_delta_builds_on_a_file_that_was_cut_short_meanwhile() {
+    let disk = CrashDisk::default();
+    let (_, ends, path) = three_commits(&disk);
+    let store = open_on(&disk).unwrap();
+    store.load(GROUP).unwrap();
+    assert_eq!(store.verify(GROUP), Ok(ends[2] as u64));
+    // These push the group's index out of the cache.
+    for other in 100..300 {
+        store.write(GroupId(other), Bytes::new(), whole(0..1, "other ")).unwrap();
+    }
+    disk.replace(&path, disk.read(&path)[..ends[1]].to_vec());
+    assert!(store.verify(GROUP).is_err());
+    let written = store.write(GROUP, Bytes::new(), delta(3..5, 0..0, "fourth "));
+    assert!(matches!(written, Err(StoreError::NoBase(_))), "{written:?}");
 }
 
 #[test]

@@ -48,6 +48,7 @@ impl Node {
             BlobOptions { bytes_min: 1, file_bytes: segment_bytes / 2, ..BlobOptions::default() };
         let store = BlobStore::open(Arc::new(rows), disk, &path.join("letters"), options).unwrap();
         let store = store.with_log(wal.clone(), &path.join("segments")).unwrap();
+        store.remove_leftovers(|_| false).unwrap();
         Node { workers, wal, store }
     }
 
@@ -286,4 +287,22 @@ fn a_damaged_claim_frees_nothing_and_a_damaged_segment_is_noticed() {
     shards.iter().for_each(|shard| shard.verify(&node));
     spoil(false);
     assert!(checksum(&shards[1].machine).is_err());
+}
+
+#[test]
+fn absent_payload_files_or_claims_free_nothing() {
+    for (directory, only_claims) in [("/data/letters/2", false), ("/data/segments", true)] {
+        let (disk, mut shards) = (CrashDisk::default(), [1, 2].map(Shard::new));
+        story(&Node::on(&disk), &mut shards).unwrap();
+        let mut absent = disk.list(Path::new(directory)).unwrap();
+        absent.retain(|path| !only_claims || path.extension().is_some());
+        assert!(!absent.is_empty());
+        let away = |path: &Path| Path::new("/data").join(path.file_name().unwrap());
+        absent.iter().for_each(|path| disk.rename(path, &away(path)).unwrap());
+        Node::on(&disk).churn(6).unwrap();
+        if !only_claims {
+            absent.iter().for_each(|path| disk.rename(&away(path), path).unwrap());
+        }
+        shards[1].verify(&Node::on(&disk));
+    }
 }

@@ -131,8 +131,8 @@ fn a_node_does_not_start_with_files_of_a_newer_version() {
     cluster.restart(&[0]);
 }
 
-/// Damage in the middle of the log: what comes after it was acknowledged, so that the node must not
-/// just forget it.
+/// Damage in the middle of the log, and no outline. What comes after it was acknowledged, so the
+/// node must not just forget it.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_does_not_start_with_a_damaged_log() {
     let mut cluster = Cluster::start(1);
@@ -147,7 +147,9 @@ async fn a_node_does_not_start_with_a_damaged_log() {
     let at = bytes.windows(12).position(|w| w == b"message 3 of").unwrap();
     bytes[at] ^= 1;
     let name = segment.file_name().unwrap().to_str().unwrap().to_owned();
-    changed(&cluster, &segment, &bytes, &[&name, "is damaged at offset"]);
+    let _ = fs::remove_file(segment.with_extension("outline"));
+    let says = [&*name, "is damaged at offset", "--discard-damaged-log"];
+    changed(&cluster, &segment, &bytes, &says);
 
     cluster.restart(&[0]);
     super::receive_exactly(&client, &url, &sent).await;
@@ -168,6 +170,8 @@ fn newer_version(file: &Path) -> Vec<u8> {
     let mut bytes = fs::read(file).unwrap();
     assert_eq!(bytes[8..12], 1u32.to_le_bytes(), "the version has moved");
     bytes[8..12].copy_from_slice(&9u32.to_le_bytes());
+    // Its checksum differs, too. Otherwise this would be one damaged byte.
+    bytes[12] ^= 0xff;
     bytes
 }
 

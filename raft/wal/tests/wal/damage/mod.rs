@@ -1,4 +1,4 @@
-//! A torn tail is cut; anything else that is not as it was written stops the node.
+//! A torn tail is cut. Other damage stops the node, unless an outline tells what was there.
 
 use std::fs::OpenOptions;
 use std::path::Path;
@@ -8,6 +8,7 @@ use raft_wal::{Wal, WalError};
 
 use crate::support::{append, copy, end_of_data, entries, flip, open, segments, try_open, vote};
 
+mod outlines;
 mod segments;
 
 use segments::many_segments;
@@ -19,10 +20,18 @@ fn rejected(dir: &Path) -> WalError {
     }
 }
 
-/// Three batches in a log that was closed; where each ended.
+/// Leaves only one copy of what the log said.
+fn lose_outlines(dir: &Path) {
+    for file in segments(dir) {
+        let _ = std::fs::remove_file(file.with_extension("outline"));
+    }
+}
+
+/// Three batches in a log that was closed and has lost its outline; where each ended.
 async fn three_batches(dir: &Path) -> Vec<usize> {
     let (wal, ends) = write_batches(dir);
     wal.close().await.unwrap();
+    lose_outlines(dir);
     ends
 }
 
@@ -55,6 +64,7 @@ async fn a_tail_cut_anywhere_loses_only_the_last_batch() {
 
         let wal = open(crashed.path());
         assert_eq!(entries(&wal, 7).len(), survivors, "cut at {end}");
+        assert!(wal.is_in_doubt(), "no crash shortens a file");
         append(&wal.group(GroupId(7)), survivors as u64 + 1, &["new"]);
         wal.close().await.unwrap();
         let wal = open(crashed.path());
@@ -78,6 +88,7 @@ fn no_torn_tail(dir: &Path, ends: &[usize]) {
     for offset in ends[1].next_multiple_of(8)..ends[2] {
         let damaged = copy(dir);
         flip(&segments(damaged.path())[0], offset);
+        lose_outlines(damaged.path());
         let error = rejected(damaged.path());
         assert!(error.to_string().contains("were durable"), "{error}");
     }
@@ -184,7 +195,8 @@ async fn an_unknown_version_is_rejected_and_named() {
         three_batches(dir.path()).await;
         let path = dir.path().join(name);
         let mut bytes = std::fs::read(&path).unwrap();
-        bytes[8] = 9;
+        // Its checksum differs, too. Otherwise this would be one damaged byte.
+        (bytes[8], bytes[12]) = (9, !bytes[12]);
         std::fs::write(&path, bytes).unwrap();
         let error = rejected(dir.path());
         assert!(matches!(error, WalError::Version { found: 9, .. }));

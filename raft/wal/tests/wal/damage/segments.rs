@@ -7,11 +7,16 @@ use bytes::Bytes;
 use raft_types::{GroupId, LogIndex};
 use raft_wal::WalError;
 
-use super::{rejected, three_batches};
+use super::{lose_outlines, rejected, three_batches};
 use crate::support::{append, copy, end_of_data, entries, flip, open, segments, try_open};
 
-/// Entries over at least four segments.
+/// Entries over at least four segments, which have lost their outlines.
 pub(super) async fn many_segments(dir: &Path) {
+    outlined_segments(dir).await;
+    lose_outlines(dir);
+}
+
+pub(super) async fn outlined_segments(dir: &Path) {
     let wal = open(dir);
     let log = wal.group(GroupId(1));
     let body = "x".repeat(1_000);
@@ -60,39 +65,31 @@ async fn the_newest_segments_are_missed() {
             std::fs::remove_file(file).unwrap();
         }
         let error = rejected(damaged.path());
-        assert!(
-            matches!(error, WalError::Missing { prepared, found, .. }
-                if (prepared, found) == (count as u64, left as u64)),
-            "{error}"
-        );
-        assert!(error.to_string().contains("a new number"), "{error}");
-        // It stays so.
-        assert!(matches!(rejected(damaged.path()), WalError::Missing { .. }));
+        assert!(error.is_damage(), "{error}");
+        assert_eq!(rejected(damaged.path()).to_string(), error.to_string(), "it stays so");
     }
 }
 
 #[tokio::test]
-async fn a_directory_of_an_earlier_version_gets_a_manifest() {
+async fn a_lost_manifest_is_replaced() {
     let dir = tempfile::tempdir().unwrap();
     many_segments(dir.path()).await;
-    std::fs::remove_file(dir.path().join("wal.manifest")).unwrap();
-    let wal = open(dir.path());
-    assert_eq!(entries(&wal, 1).len(), 49);
-    wal.close().await.unwrap();
-    let damaged = copy(dir.path());
-    std::fs::remove_file(segments(damaged.path()).last().unwrap()).unwrap();
-    assert!(matches!(rejected(damaged.path()), WalError::Missing { .. }));
-
-    // Neither slot is readable: nothing is known of the newest segments.
-    let mut manifest = std::fs::read(dir.path().join("wal.manifest")).unwrap();
-    manifest[40] ^= 1;
-    std::fs::write(dir.path().join("wal.manifest"), &manifest).unwrap();
-    open(dir.path()).close().await.unwrap();
-    let mut manifest = std::fs::read(dir.path().join("wal.manifest")).unwrap();
-    manifest[40] ^= 1;
-    manifest[4096 + 40] ^= 1;
-    std::fs::write(dir.path().join("wal.manifest"), manifest).unwrap();
-    assert!(matches!(rejected(dir.path()), WalError::Damaged { .. }));
+    let manifest = dir.path().join("wal.manifest");
+    let harms: [fn(&Path); 3] = [
+        |file| std::fs::remove_file(file).unwrap(),
+        |file| std::fs::write(file, b"short").unwrap(),
+        |file| [40, 4096 + 40].into_iter().for_each(|at| flip(file, at)),
+    ];
+    for harm in harms {
+        harm(&manifest);
+        let wal = open(dir.path());
+        assert_eq!(entries(&wal, 1).len(), 49);
+        wal.close().await.unwrap();
+        let damaged = copy(dir.path());
+        lose_outlines(damaged.path());
+        std::fs::remove_file(segments(damaged.path()).last().unwrap()).unwrap();
+        assert!(rejected(damaged.path()).is_damage());
+    }
 }
 
 #[tokio::test]
@@ -106,6 +103,7 @@ async fn the_oldest_segment_is_missed_once_something_was_purged() {
     }
     log.purge(LogIndex(2), Bytes::new()).unwrap();
     wal.close().await.unwrap();
+    lose_outlines(dir.path());
     std::fs::remove_file(&segments(dir.path())[0]).unwrap();
     let error = rejected(dir.path());
     assert!(error.to_string().contains("is missing"), "{error}");

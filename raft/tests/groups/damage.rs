@@ -1,0 +1,258 @@
+//! A queue on three nodes whose files are damaged while all of them are stopped.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::Duration;
+
+use raft::command::queue::{QueueOp, Send, SendEntry};
+use raft::group::{Group, Loss, OpenError};
+use raft::groups::GroupsOptions;
+use raft::machine::MachineKind;
+use raft::store::{BlobOptions, MemoryStore};
+use raft::wal::WalOptions;
+use tempfile::TempDir;
+
+use crate::groups::cluster::{GROUP, NODES, Node, introduce, open, open_led, start_with, stop};
+use crate::groups::node::{configure, messages, options, propose, until};
+
+struct Disks {
+    dirs: [TempDir; 3],
+    stores: [Arc<MemoryStore>; 3],
+}
+
+fn body(number: u64) -> String {
+    format!("message {number:04}")
+}
+
+async fn send(group: &Group, number: u64) {
+    let entry = SendEntry { body: body(number).into(), ..SendEntry::default() };
+    propose(group, QueueOp::Send(Send { entries: vec![entry] })).await;
+}
+
+impl Disks {
+    /// Messages 1 to 6 are on all nodes. With `checkpoints`, each is in a payload file of its own,
+    /// and the log is purged.
+    async fn filled(checkpoints: bool) -> Disks {
+        let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
+        let disks = Disks { dirs, stores: Default::default() };
+        let nodes = disks.start().await;
+        let replicas = open_led(nodes.each_ref()).await;
+        configure(&replicas[0]).await;
+        for number in 1..=6 {
+            send(&replicas[0], number).await;
+            for (node, replica) in nodes.iter().zip(&replicas) {
+                until("a replica lags", || messages(replica) == number).await;
+                node.groups.press(checkpoints);
+                while checkpoints && replica.progress().first < replica.progress().applied {
+                    replica.checkpoint().await.unwrap();
+                    node.groups.limit_log().await;
+                    tokio::time::sleep(Duration::from_millis(5)).await;
+                }
+            }
+        }
+        stop_all(nodes).await;
+        disks
+    }
+
+    async fn start(&self) -> [Node; 3] {
+        let nodes: [Node; 3] = tokio::join!(self.node(0), self.node(1), self.node(2)).into();
+        introduce(&nodes.each_ref());
+        nodes
+    }
+
+    async fn node(&self, at: usize) -> Node {
+        let blobs = BlobOptions { bytes_min: 1, front: 0, file_bytes: 1, chunk_span: 8 };
+        let wal = WalOptions { segment_bytes: 1 << 20, ..options().wal };
+        let options = GroupsOptions { blobs, wal, ..options() };
+        start_with(NODES[at], self.dirs[at].path(), self.stores[at].clone(), options).await
+    }
+
+    fn segment(&self, node: usize) -> PathBuf {
+        self.dirs[node].path().join("wal/00000001.wal")
+    }
+
+    fn payloads(&self, node: usize, number: u64) -> PathBuf {
+        self.dirs[node].path().join(format!("letters/{}/{number}", GROUP.0))
+    }
+
+    /// Flips a bit of a message in a node's log.
+    fn rot(&self, node: usize, number: u64) {
+        flip(&self.segment(node), number);
+    }
+}
+
+fn flip(file: &PathBuf, number: u64) {
+    let (mut bytes, body) = (fs::read(file).unwrap(), body(number).into_bytes());
+    let at = bytes.windows(body.len()).position(|there| there == body).unwrap();
+    bytes[at] ^= 1;
+    fs::write(file, bytes).unwrap();
+}
+
+async fn stop_all(nodes: [Node; 3]) {
+    for node in nodes {
+        stop(node).await;
+    }
+}
+
+/// Waits until a replica leads, and returns the numbers of its messages.
+async fn led(replicas: &[Arc<Group>]) -> Vec<u64> {
+    until("nobody leads", || replicas.iter().any(|group| group.is_ready_leader())).await;
+    let leader = replicas.iter().find(|group| group.is_ready_leader()).unwrap();
+    let sequences = (1..10).chain((1..10).map(|sequence| sequence + (1 << 40)));
+    let unread = leader.replica().read(|it| it.as_queue().unwrap().peek(sequences.clone()));
+    let found = leader.read_payloads(unread).await.unwrap();
+    let number = |body: &[u8]| str::from_utf8(&body[8..]).unwrap().parse().unwrap();
+    found.iter().map(|message| number(&message.body)).collect()
+}
+
+/// Opens all replicas, one after the other.
+async fn open_all(nodes: &[Node]) -> Vec<Arc<Group>> {
+    let mut replicas = Vec::new();
+    for node in nodes {
+        replicas.push(open(node).await.unwrap());
+    }
+    replicas
+}
+
+/// What a replica lacks that cannot open.
+async fn losses(node: &Node) -> Vec<Loss> {
+    assert!(matches!(open(node).await, Err(OpenError::NoState(GROUP))));
+    let reason = node.groups.quarantine_of(GROUP).unwrap().broken.reason;
+    assert!(reason.contains("millrace cluster accept-loss 5"), "{reason}");
+    node.groups.damage_of(GROUP).unwrap().losses
+}
+
+async fn go_on_alone(node: &Node) -> Vec<u64> {
+    node.groups.begin_epoch(GROUP, MachineKind::Queue, 1, &BTreeSet::new()).await.unwrap();
+    led(&[open(node).await.unwrap()]).await
+}
+
+#[tokio::test(start_paused = true)]
+async fn closed_replicas_give_each_other_their_entries() {
+    let disks = Disks::filled(false).await;
+    for (node, number) in [(0, 2), (1, 2), (1, 4), (2, 4), (2, 6), (0, 6)] {
+        disks.rot(node, number);
+    }
+    assert_eq!(led(&open_all(&disks.start().await).await).await, [1, 2, 3, 4, 5, 6]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_entry_that_a_checkpoint_covers_needs_no_other_replica() {
+    let disks = Disks::filled(false).await;
+    let nodes = disks.start().await;
+    let replicas = open_all(&nodes).await;
+    until("it lags", || messages(&replicas[1]) == 6).await;
+    replicas[1].checkpoint().await.unwrap();
+    until("no checkpoint is written", || replicas[1].progress().checkpointed > 0).await;
+    stop_all(nodes).await;
+    disks.rot(1, 3);
+    assert_eq!(messages(&open(&disks.node(1).await).await.unwrap()), 6);
+}
+
+/// Only nodes 1 and 2 have message 7.
+async fn third_lags() -> Disks {
+    let disks = Disks::filled(false).await;
+    let nodes = disks.start().await;
+    let replicas = open_all(&nodes[..2]).await;
+    led(&replicas).await;
+    send(replicas.iter().find(|group| group.is_ready_leader()).unwrap(), 7).await;
+    stop_all(nodes).await;
+    disks
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_replica_that_lost_an_entry_waits_for_the_node_that_has_it() {
+    let disks = third_lags().await;
+    disks.rot(1, 7);
+    let (two, three) = (disks.node(1).await, disks.node(2).await);
+    introduce(&[&two, &three]);
+    assert!(matches!(losses(&two).await[..], [Loss::Entries(_)]));
+    assert_eq!(two.groups.damage_of(GROUP).unwrap().silent, [NODES[0]]);
+    let nodes = [disks.node(0).await, two, three];
+    introduce(&nodes.each_ref());
+    assert_eq!(led(&open_all(&nodes[1..]).await).await, [1, 2, 3, 4, 5, 6, 7]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_replica_in_doubt_elects_no_shorter_log() {
+    let disks = third_lags().await;
+    // As if it had crashed before it could outline message 7, and then lost the end of its file.
+    let bytes = fs::read(disks.segment(1)).unwrap();
+    let at = bytes.windows(12).position(|there| there == body(6).as_bytes()).unwrap();
+    fs::write(disks.segment(1), &bytes[..at]).unwrap();
+    for lost in ["wal/00000001.outline", "wal/wal.manifest"] {
+        fs::remove_file(disks.dirs[1].path().join(lost)).unwrap();
+    }
+    let (two, three) = (disks.node(1).await, disks.node(2).await);
+    introduce(&[&two, &three]);
+    assert_eq!(losses(&two).await, [Loss::End]);
+    let nodes = [disks.node(0).await, two, three];
+    introduce(&nodes.each_ref());
+    let mut replicas = open_all(&nodes[1..]).await;
+    tokio::time::sleep(Duration::from_secs(60)).await;
+    assert!(replicas.iter().all(|group| !group.leadership().leads));
+    replicas.push(open(&nodes[0]).await.unwrap());
+    assert_eq!(led(&replicas).await, [1, 2, 3, 4, 5, 6, 7]);
+    nodes[1].groups.end_doubt(vec![GROUP], |_| Some(NODES.into())).await.unwrap();
+    assert!(!nodes[1].groups.wal().is_in_doubt());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_damaged_entry_that_no_other_replica_had_is_dropped() {
+    let disks = Disks::filled(false).await;
+    let nodes = disks.start().await;
+    let [leader, ..] = open_led(nodes.each_ref()).await;
+    for node in &nodes[1..] {
+        node.groups.close(GROUP).await;
+    }
+    tokio::time::timeout(Duration::from_secs(1), send(&leader, 7)).await.unwrap_err();
+    stop_all(nodes).await;
+    disks.rot(0, 7);
+    assert_eq!(led(&open_all(&disks.start().await).await).await, [1, 2, 3, 4, 5, 6]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_entry_without_a_copy_costs_only_its_messages() {
+    let disks = Disks::filled(false).await;
+    (0..3).for_each(|node| disks.rot(node, 3));
+    let nodes = disks.start().await;
+    for node in &nodes {
+        assert!(matches!(losses(node).await[..], [Loss::Entries(_)]));
+    }
+    assert_eq!(go_on_alone(&nodes[0]).await, [1, 2, 4, 5, 6]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn closed_replicas_give_each_other_their_payloads() {
+    let disks = Disks::filled(true).await;
+    for (node, number) in [(0, 2), (1, 2), (1, 4), (2, 4), (2, 6), (0, 6)] {
+        fs::remove_file(disks.payloads(node, number)).unwrap();
+    }
+    let nodes = disks.start().await;
+    assert_eq!(led(&open_all(&nodes).await).await, [1, 2, 3, 4, 5, 6]);
+    assert!(nodes.iter().all(|node| node.groups.checkpoints().installed == 0));
+}
+
+#[tokio::test(start_paused = true)]
+async fn replicas_without_a_checkpoint_keep_and_give_their_payloads() {
+    let mut disks = Disks::filled(true).await;
+    disks.stores[1..].fill_with(Arc::default);
+    fs::remove_file(disks.payloads(0, 3)).unwrap();
+    let nodes = disks.start().await;
+    for node in &nodes[1..] {
+        assert!(matches!(losses(node).await[..], [Loss::Checkpoint(_)]));
+    }
+    tokio::time::sleep(Duration::from_secs(30)).await;
+    assert_eq!(led(&open_all(&nodes).await).await, [1, 2, 3, 4, 5, 6]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_payload_file_without_a_copy_costs_only_its_messages() {
+    let disks = Disks::filled(true).await;
+    (0..3).for_each(|node| fs::remove_file(disks.payloads(node, 3)).unwrap());
+    let nodes = disks.start().await;
+    assert_eq!(losses(&nodes[0]).await, [Loss::Payloads(3..4)]);
+    assert_eq!(go_on_alone(&nodes[0]).await, [1, 2, 4, 5, 6]);
+}
