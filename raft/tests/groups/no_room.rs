@@ -189,12 +189,9 @@ async fn a_disk_without_space_costs_a_quarantined_replica_its_log_once_others_we
     assert!(reason.contains("a reader panics") && reason.contains("had no space"), "{reason}");
     drop(other);
 
-    // What it acknowledged is with the others. So an operator cannot have it go on alone.
-    let had = third.groups.log_on_disk(GROUP).await.unwrap();
-    let alone = third.groups.begin_epoch(GROUP, MachineKind::Queue, 1, &BTreeSet::new()).await;
-    let rejected = alone.unwrap_err().to_string();
-    assert!(rejected.contains("no state that its log goes on from"), "{rejected}");
-    assert_eq!(third.groups.log_on_disk(GROUP).await.unwrap(), had);
+    // What it acknowledged is with the others. An operator is told that it could not go on with it.
+    let lost = third.groups.assess(GROUP, MachineKind::Queue).await.unwrap();
+    assert_eq!(lost, [raft::group::Loss::Checkpoint(0..had.end)]);
 
     stop(third).await;
     comes_back(&three, [&one, &two], vote, &leader).await;

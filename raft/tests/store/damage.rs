@@ -203,7 +203,7 @@ fn a_disk_that_cannot_be_read_for_a_moment_is_no_damage() {
 fn what_was_put_aside_goes_when_another_state_is_durable_and_not_before() {
     let disk = CrashDisk::default();
     let (_, _, path) = three_commits(&disk);
-    let (store, disk) = damaged(&disk, &path, |bytes| bytes[40] ^= 1);
+    let (store, disk) = damaged(&disk, &path, |bytes| bytes[40] ^= 0x11);
     assert_eq!(store.load(GROUP).unwrap(), None);
     let aside = PathBuf::from("/checkpoints/1-1.damaged");
     // Not by what only looks like another state, and not by a restart.
@@ -233,7 +233,7 @@ fn the_generation_before_counts_while_it_is_there() {
     // As if the node had died before the old one went, and the new one was not what was written.
     let newest = file(&disk);
     let mut bytes = disk.read(&newest);
-    bytes[50] ^= 1;
+    bytes[50] ^= 0x11;
     disk.replace(&newest, bytes);
     disk.open(&path, true).unwrap();
     disk.replace(&path, old);

@@ -25,7 +25,7 @@ fn damage_is_still_told_from_a_torn_write() {
     let disk = CrashDisk::default().with_cipher(new_cipher());
     let (states, ends, path) = three_commits(&disk);
     for at in 0..ends[2] {
-        let (store, _) = damaged(&disk, &path, |bytes| bytes[at] ^= 1);
+        let (store, _) = damaged(&disk, &path, |bytes| bytes[at] ^= 0x11);
         let is_torn = at >= ends[1];
         assert!(store.load(GROUP).unwrap().as_ref() == is_torn.then_some(&states[1]), "byte {at}");
         assert_eq!(store.aside().is_empty(), is_torn, "byte {at}");

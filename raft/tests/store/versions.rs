@@ -187,6 +187,6 @@ fn a_damaged_state_is_kept_with_its_payloads_until_another_one_is_durable() {
 
 fn flip(file: &Path, at: usize) {
     let mut bytes = std::fs::read(file).unwrap();
-    bytes[at] ^= 1;
+    bytes[at] ^= 0x11;
     std::fs::write(file, bytes).unwrap();
 }

@@ -200,8 +200,10 @@ fn damage_to_a_block_or_its_list_is_an_error() {
     assert_eq!(read().unwrap().data.unwrap().len(), 10);
     let path = Path::new("/data/blocks/7/1");
     let intact = disk.read(path);
-    // The file's head is checked when it is opened. A read does not need the list's second copy.
-    for at in 16..intact.len() - 26 {
+    // The file's head is checked when it is opened. A read needs neither the list's second copy nor
+    // its frame.
+    let list = intact.len() - 2 * 26;
+    for at in (16..list - 16).chain(list..list + 26) {
         let mut bytes = intact.clone();
         bytes[at] ^= 1;
         disk.replace(path, bytes);

@@ -59,7 +59,11 @@ async fn the_newest_segments_are_missed() {
     let dir = tempfile::tempdir().unwrap();
     many_segments(dir.path()).await;
     let count = segments(dir.path()).len();
-    for left in 0..count {
+    // The last one is only prepared.
+    let damaged = copy(dir.path());
+    std::fs::remove_file(segments(damaged.path()).last().unwrap()).unwrap();
+    assert!(open(damaged.path()).is_in_doubt());
+    for left in 0..count - 1 {
         let damaged = copy(dir.path());
         for file in &segments(damaged.path())[left..] {
             std::fs::remove_file(file).unwrap();
@@ -88,7 +92,7 @@ async fn a_lost_manifest_is_replaced() {
         let damaged = copy(dir.path());
         lose_outlines(damaged.path());
         std::fs::remove_file(segments(damaged.path()).last().unwrap()).unwrap();
-        assert!(rejected(damaged.path()).is_damage());
+        assert!(open(damaged.path()).is_in_doubt());
     }
 }
 
@@ -147,7 +151,10 @@ async fn a_segment_without_its_beginning_is_no_free_file() {
         lose_the_beginning(&file);
         // The last one may be prepared and not used yet, but nothing tells.
         let opened = try_open(damaged.path());
-        assert!(opened.is_err(), "segment {which} of {count}");
+        assert!(
+            opened.map_or(true, |wal| wal.is_in_doubt() && which + 1 == count),
+            "segment {which} of {count}"
+        );
     }
     let dir = tempfile::tempdir().unwrap();
     three_batches(dir.path()).await;
