@@ -55,7 +55,8 @@ impl<'a> Scan<'a> {
         };
         let head = scan.read(range.start, 1).await?;
         let end = head.span.unwrap_or_default().end;
-        scan.unread = head.records.first().map_or(end, |first| first.index)..end.min(range.end);
+        let start = head.records.first().map_or(head.next, |first| first.index);
+        scan.unread = start..end.min(range.end);
         Ok(scan)
     }
 
@@ -91,8 +92,10 @@ impl<'a> Scan<'a> {
         let mut low = start;
         while self.fetched.is_empty() && low < self.unread.end {
             let middle = low.midpoint(self.unread.end);
-            match self.read(middle, 1).await?.records.first() {
-                Some(record) if record.index < from => low = record.index + 1,
+            let found = self.read(middle, 1).await?;
+            // A read of a lost block has no records, and continues behind the block.
+            match found.records.first().map_or(found.next, |record| record.index + 1) {
+                next if middle < next && next <= from => low = next,
                 _ => self.unread.end = middle,
             }
         }

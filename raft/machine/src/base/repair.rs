@@ -11,7 +11,7 @@ use raft_types::planted::{Bug, planted};
 
 use super::message_id::MessageId;
 use super::message_row::MessageRow;
-use super::payload::{Packed, Payload, PayloadFields, Stored};
+use super::payload::{BLOCK_BODY_AT, Packed, Payload, PayloadFields, Stored};
 
 /// The id of a placeholder. No message has it, because it is no valid UUID.
 const LOST: MessageId = [0xff; 16];
@@ -51,6 +51,22 @@ impl Stored {
     pub(super) fn recover(&self, error: io::Error) -> io::Result<Packed> {
         let matches = |record: &[u8]| self.matches(record);
         self.unpack(&self.file.recover(u64::from(self.at), &matches, error)?)
+    }
+}
+
+impl Packed {
+    pub(crate) fn is_placeholder(&self) -> bool {
+        self.fields().id == LOST
+    }
+}
+
+impl Payload {
+    /// Whether a block is a placeholder, as far as that is known without reading it.
+    pub(crate) fn is_known_placeholder(&self) -> bool {
+        match self {
+            Payload::InMemory(packed) => packed.is_placeholder(),
+            Payload::OnDisk(stored) => stored.length as usize == BLOCK_BODY_AT,
+        }
     }
 }
 

@@ -35,6 +35,8 @@ pub struct LogMessage {
     pub group: String,
     /// Deduplication id, or empty.
     pub deduplication_id: String,
+    /// Whether it is a placeholder. A reader must advance past it, and deliver nothing.
+    pub is_lost: bool,
 }
 
 /// Messages of the log, some of which may be in files, or messages of one object.
@@ -90,6 +92,7 @@ fn message(sequence: u64, packed: &Packed) -> LogMessage {
         fields: attributes,
         group: fields.group.to_owned(),
         deduplication_id: fields.deduplication_id.to_owned(),
+        is_lost: packed.is_placeholder(),
     }
 }
 

@@ -47,14 +47,14 @@ pub(crate) async fn peek(context: &Context<'_>, peek: Peek) -> Result<Page, ApiE
 
     let mut page = Page { at_end, ..Page::default() };
     let mut opener = backend.sealer.opener(None, Some(&context.requester));
-    for Archived { sequence, message, payload } in stored {
+    for Archived { sequence, message, payload, is_lost } in stored {
         let is_late = peek.end_time.is_some_and(|end| message.time >= end);
         if is_late || page.messages.len() >= peek.limit() {
             page.at_end = is_late;
             break;
         }
         (next, page.scanned) = (sequence + 1, page.scanned + 1);
-        if is_named(&peek, &message) {
+        if !is_lost && is_named(&peek, &message) {
             let payload =
                 payload.map(|text| BASE64_STANDARD.decode(text).unwrap_or_default().into());
             let (body, attributes) = node_sns::open_archived(&mut opener, payload).await;
@@ -80,6 +80,7 @@ pub(crate) struct Archived {
     message: Message,
     /// The stored body and fields, in base64.
     payload: [String; 2],
+    is_lost: bool,
 }
 
 impl Question for ReadArchive {
@@ -112,5 +113,6 @@ fn archived(stored: LogMessage) -> Archived {
             ..Message::default()
         },
         payload: [stored.body, stored.fields].map(|bytes| BASE64_STANDARD.encode(bytes)),
+        is_lost: stored.is_lost,
     }
 }

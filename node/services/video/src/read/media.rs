@@ -135,6 +135,9 @@ impl Follower {
                 return Err(StoreError::Expired);
             }
             self.select = Select::ALL.numbers(fragment.number + 1..);
+            if self.position.is_none() && self.lacks_later_part(&fragment).await {
+                continue;
+            }
             let document = match self.reader.document(&fragment).await {
                 // The oldest fragment is always about to expire.
                 Err(StoreError::Expired) if self.position.is_none() => continue,
@@ -154,6 +157,17 @@ impl Follower {
             return Ok(Some(document.chain(stream::iter([Ok(tags.into())])).boxed()));
         }
         Ok(None)
+    }
+
+    /// A lost part in the middle of a fragment aborts the response. The reader's next call starts
+    /// with that fragment, and must get past it.
+    async fn lacks_later_part(&self, fragment: &Fragment) -> bool {
+        for index in 1..fragment.parts() {
+            if let Err(error) = self.reader.store.part(fragment, index).await {
+                return matches!(error, StoreError::Expired);
+            }
+        }
+        false
     }
 
     /// Waits for fragments until the next one is three seconds overdue.

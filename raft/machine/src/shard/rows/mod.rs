@@ -209,6 +209,7 @@ fn join(
         let summary = summaries.remove(&number);
         let summary = summary.ok_or_else(|| damaged("a block without a summary"))?;
         let is_sound = match &payload {
+            lost if lost.is_known_placeholder() => true,
             Payload::InMemory(packed) => {
                 records::summarize(summary.first, &body(packed)) == Ok(summary)
             }

@@ -26,6 +26,10 @@ impl Delivery {
         let mut messages = Vec::with_capacity(stored.len());
         let mut last = None;
         for mut message in stored {
+            if message.is_lost {
+                last = Some(message.sequence);
+                continue;
+            }
             let encryption = Encryption::of_envelope(&message.body);
             let opened = decrypt(&mut opener, &mut message).await;
             if opened.is_err() {
