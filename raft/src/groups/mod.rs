@@ -37,6 +37,7 @@ mod evicted_log;
 mod heartbeats;
 mod lifecycle;
 mod listener;
+mod lost_payloads;
 mod maintain;
 mod parked;
 mod parking;
@@ -48,6 +49,7 @@ mod updates;
 
 use evicted_log::EvictedLogs;
 pub use listener::{Listener, WakeReason};
+pub use lost_payloads::LostPayload;
 use parked::Parked;
 pub use parked::ReplicaRequest;
 use quarantined::Quarantined;

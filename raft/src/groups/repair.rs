@@ -69,7 +69,8 @@ impl Groups {
                     if new.is_some() {
                         let Location { group, file, at } = location;
                         tracing::error!(%group, file, at, %error,
-                            "cannot repair a damaged payload file; retrying");
+                            "cannot repair a damaged payload file; retrying. If no good copy is \
+                             left, run `millrace cluster accept-loss {group}`");
                     }
                     retry_at.get_or_insert(Instant::now() + RETRY_PAUSE);
                     RepairState::Failed

@@ -421,7 +421,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot repair {{ $value }} damaged payloads"
           description: Reads that need them fail on this node. Other reads and all writes continue.
-          runbook: The node's log names the group and the reason (search for "cannot repair"). Bring back the group's other nodes, or free disk space. The node retries every 5 seconds.
+          runbook: The node's log names the group and the reason (search for "cannot repair"). Bring back the group's other nodes, or free disk space. The node retries every 5 seconds. If all copies are damaged, run `millrace cluster accept-loss all --dry-run`.
 
       - alert: MillraceNoRoomToCatchUp
         expr: millrace_snapshot_without_room_bytes > 0

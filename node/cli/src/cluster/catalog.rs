@@ -14,8 +14,8 @@ use node_core::config::CHECKPOINT_BYTES;
 use raft::command::catalog::NodeRecord;
 use raft::env::Env;
 use raft::env::encryption::MasterKeys;
-use raft::group::Timing;
 use raft::group::epoch::OnDisk;
+use raft::group::{Loss, Timing};
 use raft::groups::{Groups, GroupsOptions};
 use raft::machine::MachineKind;
 use raft::peers::Peers;
@@ -58,7 +58,8 @@ pub(super) async fn recover(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     let had = groups.log_on_disk(GroupId::CATALOG).await?;
     let had = had.context("this node has no replica of the catalog")?;
     let epoch = had.epoch().max(identity.catalog_epoch()) + 1;
-    if flags.is_confirmed(&cost(&identity, had, epoch))? {
+    let losses = groups.assess(GroupId::CATALOG, MachineKind::Catalog).await?;
+    if flags.consent.is_given(&flags.what, &cost(&identity, had, &losses, epoch))? {
         // Write the log first. With only the identity updated, the node would treat its own catalog
         // as one of the old epoch.
         groups.begin_epoch(GroupId::CATALOG, MachineKind::Catalog, epoch, &BTreeSet::new()).await?;
@@ -73,17 +74,19 @@ pub(super) async fn recover(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn cost(identity: &Identity, had: OnDisk, epoch: u64) -> String {
+fn cost(identity: &Identity, had: OnDisk, losses: &[Loss], epoch: u64) -> String {
+    let losses: Vec<_> =
+        losses.iter().map(|loss| format!("  damaged, and lost: {loss}\n")).collect();
     let (index, term) = had.last;
     let founders: Vec<NodeRecord> =
         identity.founders().iter().map(|founder| founder.record()).collect();
     let founders: Vec<u64> = founders.iter().map(|founder| founder.node_id).collect();
     format!(
         "node {} of cluster {}, bootstrapped by nodes {founders:?}\n  the catalog's log ends with \
-         entry {index} of term {term}, epoch {}\n  -> this node becomes the catalog's only \
+         entry {index} of term {term}, epoch {}\n{}  -> this node becomes the catalog's only \
          voter, in epoch {epoch}.\n\n\
          Run this with --dry-run on each node, and choose the one whose log ends with the highest \
-         term, then the highest entry.\n\
+         term, then the highest entry. Prefer a node without damage.\n\
          Changes to queues after that entry are undone. A queue that was created after it loses \
          its data.\n\
          Do not restart a majority of the catalog's other voters where this node cannot reach \
@@ -91,5 +94,6 @@ fn cost(identity: &Identity, had: OnDisk, epoch: u64) -> String {
         identity.node(),
         identity.cluster(),
         had.epoch(),
+        losses.concat(),
     )
 }

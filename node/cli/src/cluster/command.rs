@@ -113,6 +113,11 @@ pub enum Action {
     /// Recover a group from one replica after its majority is permanently lost. Acknowledged
     /// messages may be lost.
     UnsafeRecover(recover::Flags),
+    /// List the data that is damaged on all replicas, and let its group go on without it.
+    ///
+    /// The cluster repairs all damage for which it finds a good copy. Use this only if
+    /// `millrace status` or a node's log names it.
+    AcceptLoss(recover::accept_loss::Flags),
 }
 
 /// Runs the subcommand.
@@ -175,6 +180,7 @@ async fn execute(env: &Env, cluster: Cluster) -> anyhow::Result<()> {
         Action::Resume => crate::backup::resume(env, &cluster.server).await?,
         Action::Rebalance => asker.await_even().await?,
         Action::UnsafeRecover(flags) => recover::recover(env, &mut asker, &flags).await?,
+        Action::AcceptLoss(flags) => return recover::accept_loss::run(&mut asker, &flags).await,
     }
     show(&asker.status().await?, cluster.output)
 }

@@ -88,6 +88,17 @@ impl Admin for Audited {
         self.record("Upgrade", subject, request, |request| self.0.upgrade(request)).await
     }
 
+    async fn accept_loss(
+        &self,
+        request: Request<pb::AcceptLossRequest>,
+    ) -> Reply<pb::LostPayloads> {
+        if request.get_ref().accepted.is_empty() {
+            return self.0.accept_loss(request).await;
+        }
+        let subject = self.group(request.get_ref().group);
+        self.record("AcceptLoss", subject, request, |request| self.0.accept_loss(request)).await
+    }
+
     async fn unsafe_recover(&self, request: Request<pb::UnsafeRecoverRequest>) -> Reply<pb::Done> {
         let subject = self.group(request.get_ref().group);
         self.record("UnsafeRecover", subject, request, |request| self.0.unsafe_recover(request))

@@ -22,6 +22,7 @@ use tokio_util::sync::CancellationToken;
 mod audit;
 pub mod backup;
 mod events;
+mod loss;
 pub mod names;
 mod placed;
 mod port;
@@ -78,6 +79,9 @@ impl Callee for Admin {
             match str::from_utf8(&asked.head).ok()? {
                 Page::NAME => answer_as::<Page>(self, asked).await,
                 pb::EventsRequest::NAME => answer_as::<pb::EventsRequest>(self, asked).await,
+                pb::AcceptLossRequest::NAME => {
+                    answer_as::<pb::AcceptLossRequest>(self, asked).await
+                }
                 _ => None,
             }
         })

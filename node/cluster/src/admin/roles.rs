@@ -63,6 +63,7 @@ roles! {
     verify(VerifyRequest) -> Verified: Operate;
     upgrade(UpgradeRequest) -> Done: Operate;
     unsafe_recover(UnsafeRecoverRequest) -> Done: Operate;
+    accept_loss(AcceptLossRequest) -> LostPayloads: Operate;
 }
 
 /// A node forwards only the catalog's transfer, to the catalog's leader.

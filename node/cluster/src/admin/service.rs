@@ -154,6 +154,13 @@ impl pb::admin_server::Admin for Service {
         self.transfer_leadership(request.into_inner()).await
     }
 
+    async fn accept_loss(
+        &self,
+        request: Request<pb::AcceptLossRequest>,
+    ) -> Result<Response<pb::LostPayloads>, Status> {
+        self.give_up_payloads(request.into_inner()).await.map(Response::new)
+    }
+
     async fn unsafe_recover(
         &self,
         request: Request<pb::UnsafeRecoverRequest>,

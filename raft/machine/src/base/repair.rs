@@ -47,11 +47,28 @@ impl Stored {
         MessageRow::unreceived(Payload::OnDisk(self.clone())).record()
     }
 
+    /// The record of its placeholder, padded to its own length. Sizes decide what a machine drops
+    /// and where it cuts slices, so they must not change when a replica copies the payload.
+    pub fn placeholder(&self) -> Vec<u8> {
+        let own = Payload::OnDisk(self.clone());
+        let padding = (self.length as usize).saturating_sub(BLOCK_BODY_AT + own.group().len());
+        let mut record = Vec::new();
+        if let Payload::InMemory(packed) = placeholder(own.sent(), own.group(), padding) {
+            packed.write_record(&mut record);
+        }
+        record
+    }
+
     /// Reads the repaired copy of a record whose read failed with `error`.
     pub(super) fn recover(&self, error: io::Error) -> io::Result<Packed> {
         let matches = |record: &[u8]| self.matches(record);
         self.unpack(&self.file.recover(u64::from(self.at), &matches, error)?)
     }
+}
+
+fn placeholder(sent: Millis, group: &str, padding: usize) -> Payload {
+    let (id, deduplication_id, body, attributes) = (LOST, "", &[][..], &vec![0; padding][..]);
+    Payload::new(&PayloadFields { id, sent, group, deduplication_id, body, attributes })
 }
 
 impl Packed {
@@ -78,9 +95,7 @@ impl MessageRow {
 
     /// A placeholder for a payload of this time and message group.
     pub fn placeholder(sent: Millis, group: &str) -> MessageRow {
-        let (id, deduplication_id, body, attributes) = (LOST, "", &[][..], &[][..]);
-        let fields = PayloadFields { id, sent, group, deduplication_id, body, attributes };
-        MessageRow::unreceived(Payload::new(&fields))
+        MessageRow::unreceived(placeholder(sent, group, 0))
     }
 
     /// When its payload was sent.

@@ -46,7 +46,7 @@ impl Queue {
             if outcome == SelectOutcome::Done && !command.dry_run {
                 match action {
                     Action::Redrive => selected.message_id = self.redrive(context, entry),
-                    Action::Delete => self.backlog.remove(entry.sequence),
+                    Action::Delete | Action::Discard => self.backlog.remove(entry.sequence),
                     Action::Release => self.end_visibility_timeout(entry.sequence),
                 }
             }
@@ -78,7 +78,8 @@ impl Queue {
 
     fn outcome(&self, action: Action, entry: &SelectEntry, message: &Message) -> SelectOutcome {
         let (state, now) = (message.state(), self.clock.now());
-        if state == MessageState::Leaving && !planted(Bug::RedriveRepeated) {
+        let is_leaving = state == MessageState::Leaving && !planted(Bug::RedriveRepeated);
+        if is_leaving && action != Action::Discard {
             return SelectOutcome::Leaving;
         }
         let overtakes = || self.in_flight_with(entry.sequence).any(|held| held < entry.sequence);
@@ -88,7 +89,9 @@ impl Queue {
             Action::Redrive if overtakes() => SelectOutcome::Overtakes,
             Action::Release if state.is_ready_at(now) => SelectOutcome::Visible,
             Action::Release if !state.is_in_flight_at(now) => SelectOutcome::Delayed,
-            Action::Redrive | Action::Delete | Action::Release => SelectOutcome::Done,
+            Action::Redrive | Action::Delete | Action::Release | Action::Discard => {
+                SelectOutcome::Done
+            }
         }
     }
 

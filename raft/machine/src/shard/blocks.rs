@@ -129,6 +129,10 @@ impl Blocks {
         }
     }
 
+    pub(super) fn get(&self, number: u64) -> Option<&Block> {
+        self.ring.get(number)
+    }
+
     /// The summary of the oldest block.
     pub(super) fn front(&self) -> Option<&Summary> {
         self.ring.front().map(|block| &block.summary)

@@ -1,5 +1,7 @@
 //! Read-only queries on a shard.
 
+use std::ops::{Range, RangeInclusive};
+
 use raft_types::Millis;
 use raft_types::planted::{Bug, planted};
 
@@ -40,6 +42,12 @@ impl Shard {
             is_closed: self.is_closed,
             now_ms: self.clock.clamp(now).0,
         }
+    }
+
+    /// The indexes and arrival times of the records in a local block.
+    pub fn records_of_block(&self, number: u64) -> Option<(Range<u64>, RangeInclusive<Millis>)> {
+        let summary = self.blocks.get(number)?.summary;
+        Some((summary.first..summary.end(), summary.oldest()..=summary.newest()))
     }
 
     /// Whether the throughput of this second is used up at `now`: a record put now is rejected.

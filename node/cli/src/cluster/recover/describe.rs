@@ -40,13 +40,19 @@ pub(super) fn why_not(group: &pb::Group, verdict: &Verdict) -> String {
             "replicas of group {id} are quarantined on nodes {nodes:?}, not lost; reopen them \
              with `millrace cluster retry {id}`"
         ),
+        Verdict::Damaged(nodes) => format!(
+            "replicas of group {id} are damaged on nodes {nodes:?}, not lost; see what \
+             `millrace cluster accept-loss {id} --dry-run` would lose"
+        ),
         Verdict::Gone => format!(
             "no replica of group {id} is reachable, so there is nothing to recover from; restart \
              it empty with --empty, or delete the {}",
             holder(group)
         ),
         Verdict::HasMajority => format!("group {id} has a majority"),
-        Verdict::Lost => format!("group {id} has no majority"),
+        Verdict::Lost => format!(
+            "group {id} has no majority; see `millrace cluster unsafe-recover {id} --dry-run`"
+        ),
     }
 }
 
@@ -105,7 +111,7 @@ fn seconds_since(replica: &pb::ReplicaState, now_ms: u64) -> Option<u64> {
 }
 
 /// The resource that a group belongs to, as its owner names it.
-fn holder(group: &pb::Group) -> String {
+pub(super) fn holder(group: &pb::Group) -> String {
     let what = match &*group.kind {
         "shard" => "stream",
         "items" => "table",

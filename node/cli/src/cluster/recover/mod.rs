@@ -7,7 +7,9 @@
 //! - `judge`: decides whether a group can be recovered, and if not, why
 //! - `plan`: selects the groups and their survivors, and rechecks them after confirmation
 //! - `describe`: the text for the operator
+//! - `accept_loss`: the command of that name, for groups whose replicas are damaged but not lost
 
+pub mod accept_loss;
 mod describe;
 mod judge;
 mod plan;
@@ -19,6 +21,7 @@ use std::path::PathBuf;
 
 use anyhow::ensure;
 use clap::Args;
+use node_cluster::admin::names;
 use raft::env::Env;
 use raft::types::GroupId;
 
@@ -26,7 +29,6 @@ use super::admin_client::AdminClient;
 
 /// The target that selects all groups without a majority, except the catalog.
 const ALL: &str = "all";
-const CATALOG: &str = "catalog";
 
 /// Flags of `unsafe-recover`.
 #[derive(Args, Debug)]
@@ -52,6 +54,14 @@ pub struct Flags {
     /// File with the master key, if --data-dir is encrypted.
     #[arg(long, env = "MILLRACE_MASTER_KEY_FILE")]
     pub master_key_file: Option<PathBuf>,
+    /// Whether to ask first.
+    #[command(flatten)]
+    pub consent: Consent,
+}
+
+/// Flags of the commands that may lose data.
+#[derive(Args, Debug)]
+pub struct Consent {
     /// Show the plan and the possible data loss, and change nothing.
     #[arg(long)]
     pub dry_run: bool,
@@ -63,11 +73,13 @@ pub struct Flags {
 impl Flags {
     /// Whether the catalog is to be recovered.
     pub(crate) fn is_of_catalog(&self) -> bool {
-        self.what == CATALOG || self.what == GroupId::CATALOG.0.to_string()
+        names::number(&self.what) == Some(GroupId::CATALOG.0)
     }
+}
 
-    /// Prints `cost` and returns whether the operator confirms.
-    pub(super) fn is_confirmed(&self, cost: &str) -> anyhow::Result<bool> {
+impl Consent {
+    /// Prints `cost` and returns whether the operator confirms, by typing `what`.
+    pub(super) fn is_given(&self, what: &str, cost: &str) -> anyhow::Result<bool> {
         // Use standard error, because standard output holds the command's result.
         eprintln!("{cost}");
         if self.dry_run || self.yes {
@@ -77,11 +89,11 @@ impl Flags {
             std::io::stdin().is_terminal(),
             "nothing was done: cannot ask for confirmation without a terminal; use --yes or --dry-run"
         );
-        eprint!("Type {} to confirm: ", self.what);
+        eprint!("Type {what} to confirm: ");
         std::io::stderr().flush()?;
         let mut typed = String::new();
         std::io::stdin().read_line(&mut typed)?;
-        ensure!(typed.trim() == self.what, "nothing was done");
+        ensure!(typed.trim() == what, "nothing was done");
         Ok(true)
     }
 }
@@ -99,7 +111,7 @@ pub(super) async fn recover(
 ) -> anyhow::Result<()> {
     let status = asker.status().await?;
     let plan = plan::plan(flags, &status)?;
-    if !flags.is_confirmed(&describe::cost(&plan, &status, env.clock.now().0))? {
+    if !flags.consent.is_given(&flags.what, &describe::cost(&plan, &status, env.clock.now().0))? {
         return Ok(());
     }
     // The operator may have taken a long time to confirm.

@@ -78,6 +78,7 @@ fn node_lines(members: Vec<Member>, answers: &BTreeMap<u64, NodeStatus>) -> Vec<
             closed: answer
                 .and_then(|a| a.closed.clone())
                 .map(|groups| pb::ClosedReplicas { groups }),
+            unrepaired: answer.map(|a| a.unrepaired.clone()).unwrap_or_default(),
             ..Default::default()
         }
     };
@@ -96,6 +97,7 @@ fn quarantined_lines(answers: &BTreeMap<u64, NodeStatus>) -> Vec<pb::Quarantined
             since_ms: replica.since_ms,
             version: replica.version.clone(),
             log_file: replica.log_file.clone(),
+            damage: replica.damage.clone(),
         })
     });
     lines.collect()

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use node_core::routing::catalog::CatalogView;
 use raft::command::catalog::{GroupRecord, NodeRecord};
-use raft::group::Group;
+use raft::group::{Damage, Group, Loss};
 use raft::groups::Groups;
 use raft::machine::{Machine, MachineKind};
 use raft::quarantine::Quarantine;
@@ -69,6 +69,7 @@ pub(crate) async fn of_node(
         put_aside: put_aside(&admin.node.groups),
         level: catalog.map_or(0, |catalog| catalog.read(|c| c.level().0)),
         closed,
+        unrepaired: admin.node.groups.unrepaired(),
     }
 }
 
@@ -224,8 +225,19 @@ fn quarantined(groups: &Groups, catalog: Option<&Arc<CatalogView>>) -> Vec<Quara
         since_ms: quarantine.since.0,
         version: quarantine.version,
         log_file: groups.evicted_log_path(quarantine.group).map(|file| file.display().to_string()),
+        damage: groups.damage_of(quarantine.group).as_ref().map(damage),
     };
     groups.quarantined().into_iter().map(replica).collect()
+}
+
+fn damage(damage: &Damage) -> pb::Damage {
+    pb::Damage {
+        last_index: damage.last.0,
+        last_term: damage.last.1,
+        losses: damage.losses.iter().map(ToString::to_string).collect(),
+        lacks_checkpoint: damage.losses.iter().any(|loss| matches!(loss, Loss::Checkpoint(_))),
+        silent: damage.silent.iter().map(|node| node.0).collect(),
+    }
 }
 
 fn verified(node: u64, group: &Group) -> pb::Verified {

@@ -89,6 +89,9 @@ pub struct NodeStatus {
     /// on disk, or this node is an initial member. `None` if the check did not finish in time.
     #[serde(default)]
     pub closed: Option<Vec<u64>>,
+    /// For each group, the number of damaged places whose repair has failed so far.
+    #[serde(default)]
+    pub unrepaired: BTreeMap<u64, u64>,
 }
 
 /// A replica that is out of service.
@@ -111,6 +114,9 @@ pub struct QuarantinedReplica {
     /// The file that holds its log, if the log was evicted to free space.
     #[serde(default)]
     pub log_file: Option<String>,
+    /// The damage for which it has found no good copy.
+    #[serde(default)]
+    pub damage: Option<pb::Damage>,
 }
 
 /// A member of the cluster.

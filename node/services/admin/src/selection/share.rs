@@ -104,7 +104,7 @@ impl Share<'_> {
         let (outcome, reason) = match entry.outcome() {
             SelectOutcome::Done => match action {
                 Action::Redrive => (Outcome::Moved, None),
-                Action::Delete => (Outcome::Deleted, None),
+                Action::Delete | Action::Discard => (Outcome::Deleted, None),
                 Action::Release => (Outcome::Released, None),
             },
             SelectOutcome::Gone => (Outcome::Gone, None),

@@ -60,6 +60,8 @@ pub enum Action {
     Delete = 1,
     /// Their visibility timeouts end. On a FIFO queue, so do all others of their groups.
     Release = 2,
+    /// They are removed even from the outbox, because their payloads are lost.
+    Discard = 3,
 }
 
 /// One selected message.

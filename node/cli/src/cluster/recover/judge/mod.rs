@@ -19,6 +19,8 @@ pub(super) enum Verdict {
     NotOpen(Vec<u64>),
     /// The group can resume if these nodes' replicas are reopened.
     Quarantined(Vec<u64>),
+    /// As `Quarantined`, but these nodes' replicas cannot reopen, because they are damaged.
+    Damaged(Vec<u64>),
     /// No member's replica is left.
     Gone,
 }
@@ -39,6 +41,10 @@ pub(super) fn judge(group: &pb::Group, status: &pb::ClusterStatus) -> Verdict {
     let with_quarantined = answering.union(&quarantined).copied().collect();
     let has_survivor = !answering.is_disjoint(&members(group));
     if !quarantined.is_empty() && (is_majority(group, &with_quarantined) || !has_survivor) {
+        let damaged: Vec<u64> = damaged(group, status).map(|(node, _)| node).collect();
+        if !damaged.is_empty() {
+            return Verdict::Damaged(damaged);
+        }
         return Verdict::Quarantined(quarantined.into_iter().collect());
     }
     if has_survivor { Verdict::Lost } else { Verdict::Gone }
@@ -54,6 +60,17 @@ pub(super) fn quarantined(group: &pb::Group, status: &pb::ClusterStatus) -> BTre
     let of_group = status.quarantined.iter().filter(|replica| replica.group == group.id);
     let nodes: BTreeSet<u64> = of_group.map(|replica| replica.node).collect();
     nodes.intersection(&members(group)).copied().collect()
+}
+
+/// The members whose replicas have damage without a good copy.
+pub(super) fn damaged<'a>(
+    group: &pb::Group,
+    status: &'a pb::ClusterStatus,
+) -> impl Iterator<Item = (u64, &'a pb::Damage)> + use<'a> {
+    let (id, members) = (group.id, members(group));
+    let replicas = status.quarantined.iter();
+    let replicas = replicas.filter(move |it| it.group == id && members.contains(&it.node));
+    replicas.filter_map(|replica| Some((replica.node, replica.damage.as_ref()?)))
 }
 
 /// Whether these nodes are a majority of the last known configuration.

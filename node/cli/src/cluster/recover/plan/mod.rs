@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use anyhow::{Context, bail, ensure};
-use node_cluster::admin::pb;
+use node_cluster::admin::{names, pb};
 use raft::group::epoch;
 use raft::types::GroupId;
 
@@ -85,15 +85,15 @@ impl Flags {
 }
 
 /// The groups that `what` selects.
-fn meant<'a>(what: &str, groups: &'a [pb::Group]) -> anyhow::Result<Vec<&'a pb::Group>> {
+pub(super) fn meant<'a>(what: &str, groups: &'a [pb::Group]) -> anyhow::Result<Vec<&'a pb::Group>> {
     // The catalog is recovered separately, on a stopped node.
     let placed = groups.iter().filter(|group| group.id != GroupId::CATALOG.0);
     if what == ALL {
         return Ok(placed.collect());
     }
-    let is_meant = |group: &&pb::Group| match what.parse::<u64>() {
-        Ok(number) => group.id == number,
-        Err(_) => is_called(group.queue.as_deref().unwrap_or_default(), what),
+    let is_meant = |group: &&pb::Group| match names::number(what) {
+        Some(number) => group.id == number,
+        None => is_called(group.queue.as_deref().unwrap_or_default(), what),
     };
     let meant: Vec<&pb::Group> = placed.filter(is_meant).collect();
     ensure!(!meant.is_empty(), "there is no group, queue, topic, stream or table named {what}");

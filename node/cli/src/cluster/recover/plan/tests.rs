@@ -1,6 +1,7 @@
 //! What is decided, and what still holds later.
 
 use super::*;
+use crate::cluster::recover::Consent;
 use crate::cluster::recover::samples::{closed, group, quarantine, replica, with};
 
 fn flags(what: &str, survivor: Option<u64>) -> Flags {
@@ -10,8 +11,7 @@ fn flags(what: &str, survivor: Option<u64>) -> Flags {
         empty: false,
         data_dir: None,
         master_key_file: None,
-        dry_run: false,
-        yes: true,
+        consent: Consent { dry_run: false, yes: true },
     }
 }
 

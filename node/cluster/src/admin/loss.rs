@@ -1,0 +1,69 @@
+//! Gives up payloads that are damaged on all replicas of an open group, at an operator's request.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use futures::future::join_all;
+use node_core::routing::router::Question;
+use raft::command::queue::{Action, QueueOp, Select, SelectEntry};
+use raft::machine::MachineKind;
+use raft::types::{GroupId, NodeId};
+use tonic::Status;
+
+use super::service::Service;
+use super::{Admin, pb};
+
+impl Service {
+    /// All members are asked, because each knows only the damage that its own reads have met.
+    pub(super) async fn give_up_payloads(
+        &self,
+        request: pb::AcceptLossRequest,
+    ) -> Result<pb::LostPayloads, Status> {
+        let (internal, id) = (self.internal()?, GroupId(request.group));
+        let record = internal.catalog.read(|c| c.group(id).cloned());
+        let record = record.ok_or_else(|| Status::not_found(format!("there is no group {id}")))?;
+        let asked = record.members.iter().map(|node| self.router.ask(NodeId(*node), &request));
+        let mut payloads = BTreeMap::new();
+        for answer in join_all(asked).await.into_iter().flatten() {
+            payloads.extend(answer.map_err(Status::failed_precondition)?);
+        }
+        let accepted = payloads.keys().filter(|number| request.accepted.contains(number));
+        let entry = |number: &u64| SelectEntry { sequence: *number, ..SelectEntry::default() };
+        let entries: Vec<SelectEntry> = accepted.map(entry).collect();
+        if MachineKind::of_group(&record) == MachineKind::Queue && !entries.is_empty() {
+            let discard = Select { action: Action::Discard.into(), entries, dry_run: false };
+            let done = internal.queue(id, QueueOp::Select(discard)).await;
+            done.map_err(|error| Status::unavailable(error.to_string()))?;
+        }
+        Ok(pb::LostPayloads { payloads })
+    }
+}
+
+impl Question for pb::AcceptLossRequest {
+    const NAME: &'static str = "accept-loss";
+    /// The node reads whole files.
+    const TIMEOUT: Duration = Duration::from_secs(120);
+    type Answerer = Admin;
+    type Answer = Result<BTreeMap<u64, pb::LostPayload>, String>;
+
+    async fn answer(self, admin: &Admin) -> Option<Self::Answer> {
+        Some(give_up_here(admin, self).await.map_err(|error| error.to_string()))
+    }
+}
+
+async fn give_up_here(
+    admin: &Admin,
+    request: pb::AcceptLossRequest,
+) -> Result<BTreeMap<u64, pb::LostPayload>, Box<dyn std::error::Error + Send + Sync>> {
+    let (groups, mut payloads) = (&admin.node.groups, BTreeMap::new());
+    let without: Vec<NodeId> = request.without.iter().copied().map(NodeId).collect();
+    for lost in groups.lost_payloads(GroupId(request.group), &without).await? {
+        if request.accepted.contains(&lost.number) {
+            groups.give_up(&lost).await?;
+        }
+        let (first, end) = (lost.indexes.start, lost.indexes.end);
+        let (oldest_ms, newest_ms) = (lost.times.start().0, lost.times.end().0);
+        payloads.insert(lost.number, pb::LostPayload { first, end, oldest_ms, newest_ms });
+    }
+    Ok(payloads)
+}

@@ -1,0 +1,135 @@
+//! Finds the payloads of an open group that are damaged on all replicas, and gives them up.
+//!
+//! Only an operator starts this. A placeholder becomes the payload's patch, and the other replicas
+//! fetch it like any good copy. A queue gets none: the caller removes its messages with a command.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::error::Error;
+use std::ops::{Range, RangeInclusive};
+
+use futures::StreamExt;
+use tonic::Code;
+
+use super::Groups;
+use crate::group::Group;
+use crate::machine::{MachineKind, Stored};
+use crate::store::{Location, RepairState};
+use crate::types::{GroupId, Millis, NodeId};
+
+/// One search reads at most this many files, and ends with this many lost payloads.
+const FILES_MAX: usize = 8;
+const LOST_MAX: usize = 1_024;
+
+type Attempt<T> = Result<T, Box<dyn Error + Send + Sync>>;
+
+/// A payload of which no good copy is left.
+pub struct LostPayload {
+    /// A message's sequence, or a block's number.
+    pub number: u64,
+    /// The indexes of a shard's records. For other kinds, only `number`.
+    pub indexes: Range<u64>,
+    /// When they arrived; 0 if that is unknown.
+    pub times: RangeInclusive<Millis>,
+    location: Location,
+    stored: Stored,
+}
+
+impl Groups {
+    /// For each group, the number of damaged places whose repair has failed so far.
+    pub fn unrepaired(&self) -> BTreeMap<u64, u64> {
+        let mut counts = BTreeMap::new();
+        for location in self.deps.checkpointer.damage().list(RepairState::Failed) {
+            *counts.entry(location.group.0).or_default() += 1;
+        }
+        counts
+    }
+
+    /// Searches the files in which a repair has failed, and asks all members for each damaged
+    /// payload once more.
+    ///
+    /// # Errors
+    /// If a voter that is not in `without` does not answer, or the files cannot be read.
+    pub async fn lost_payloads(
+        &self,
+        id: GroupId,
+        without: &[NodeId],
+    ) -> Attempt<Vec<LostPayload>> {
+        let failed = self.deps.checkpointer.damage().list(RepairState::Failed);
+        let failed = failed.into_iter().filter(|location| location.group == id);
+        let files: BTreeSet<u64> = failed.map(|location| location.file).collect();
+        let mut lost = Vec::new();
+        for file in files.into_iter().take(FILES_MAX) {
+            let group = self.wake(id).await.ok_or("the replica is not open")?;
+            for (number, stored) in self.damaged_in(Location { group: id, file, at: 0 }).await? {
+                let Some(row) = group.payload(number)? else {
+                    continue;
+                };
+                if has_copy(&group, number, &stored, without).await? {
+                    continue;
+                }
+                let block = group.replica().read(|it| it.as_shard()?.records_of_block(number));
+                let (indexes, times) =
+                    block.unwrap_or((number..number + 1, row.sent()..=row.sent()));
+                let location = Location { group: id, file, at: stored.range().start };
+                lost.push(LostPayload { number, indexes, times, location, stored });
+                if lost.len() == LOST_MAX {
+                    return Ok(lost);
+                }
+            }
+        }
+        Ok(lost)
+    }
+
+    /// Durably puts a placeholder in the place of a payload, unless that is a queue's.
+    ///
+    /// # Errors
+    /// If the replica has closed, or the patch cannot be written.
+    pub async fn give_up(&self, lost: &LostPayload) -> Attempt<()> {
+        let (store, location) = (&self.deps.checkpointer, lost.location);
+        let group = self.wake(location.group).await.ok_or("the replica is not open")?;
+        if group.kind() == MachineKind::Queue {
+            return Ok(());
+        }
+        let record = lost.stored.placeholder();
+        if !store.run(location.group, move |store| store.patch(location, &record)).await? {
+            return Err("the replica has too many patches".into());
+        }
+        store.damage().finish(location, RepairState::Readable);
+        tracing::warn!(group = %location.group, number = lost.number, "gave up a lost payload");
+        Ok(())
+    }
+
+    /// The payloads of a file that cannot be read.
+    async fn damaged_in(&self, file: Location) -> Attempt<Vec<(u64, Stored)>> {
+        let store = &self.deps.checkpointer;
+        let contents = store.run(file.group, move |store| store.contents_to_repair(file)).await?;
+        let Some(contents) = contents else {
+            return Ok(Vec::new());
+        };
+        let search = move || {
+            let chunks = (0..contents.chunk_count()).filter_map(|chunk| contents.payloads(chunk));
+            chunks.flatten().filter(|(_, stored)| stored.record().is_err()).collect::<Vec<_>>()
+        };
+        Ok(self.deps.env.io.run(search).await?)
+    }
+}
+
+/// A learner need not answer, because it may be waiting for a snapshot with this very payload.
+async fn has_copy(group: &Group, number: u64, own: &Stored, without: &[NodeId]) -> Attempt<bool> {
+    let ((voters, _), mut copies, mut silent) = (group.members(), group.copies(number), None);
+    while let Some((node, copy)) = copies.next().await {
+        match copy {
+            Ok(record) if own.matches(&record) => return Ok(true),
+            Err(status) if matches!(status.code(), Code::DataLoss | Code::OutOfRange) => {}
+            Err(status) if voters.contains(&node) && !without.contains(&node) => {
+                silent = Some(format!(
+                    "node {node} may have a copy, but does not answer ({}); start it, or pass \
+                     `--without {node}` if its disk is lost",
+                    status.message()
+                ));
+            }
+            _ => {}
+        }
+    }
+    silent.map_or(Ok(false), |reason| Err(reason.into()))
+}
