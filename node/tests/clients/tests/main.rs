@@ -36,6 +36,7 @@ mod lambda_mappings;
 mod lambda_queues;
 mod lambda_streams;
 mod lambda_triggers;
+mod lost_payloads;
 mod memory;
 mod metrics;
 mod operator_roles;

@@ -1,0 +1,297 @@
+"""Payloads that are damaged on all replicas of open groups, and `millrace cluster accept-loss`.
+
+    lost_payloads.py BINARY PORT
+
+It starts four nodes, on the 12 ports from PORT on. The fourth restores a backup of the others.
+"""
+
+import contextlib
+import functools
+import json
+import os
+import pathlib
+import re
+import subprocess
+import sys
+import tempfile
+import time
+import urllib.request
+from concurrent.futures import ThreadPoolExecutor
+
+from botocore.exceptions import BotoCoreError, ClientError
+
+from admin import Admin
+from cluster import client, equal
+from harness.video import Video
+from identities import Caller
+from video_reading import HEADER, fragment, get_media
+
+BINARY, PORT = os.path.abspath(sys.argv[1]), int(sys.argv[2])
+PATIENCE = int(os.environ.get("PATIENCE_SECONDS", 240))
+APIS, PEERS, ADMINS = ([f"127.0.0.1:{PORT + 3 * n + offset}" for n in range(4)] for offset in range(3))
+URLS = [f"http://{address}" for address in APIS]
+TOPIC, QUEUE_ARN = "arn:aws:sns:us-east-1:000000000000:topic.fifo", "arn:aws:sqs:us-east-1:000000000000:{}"
+NAMES = "stream", "queue.fifo", "dying.fifo", "topic.fifo", "camera"
+# A queue or a topic writes a payload file only for 4 MiB or more.
+COUNT, LOST, BYTES = 24, 8, 200_000
+ALL = list(range(COUNT))
+REST = [n for n in ALL if n != LOST]
+FRAGMENTS = [fragment(second, size=400_000) for second in range(3)]
+
+kinesis, sqs, sns = (client(URLS[0], service=service) for service in ("kinesis", "sqs", "sns"))
+video, nodes, urls = Video(Caller(URLS, "test", "test")), {}, {}
+
+
+def until(what, attempt):
+    deadline = time.monotonic() + PATIENCE
+    while True:
+        with contextlib.suppress(ClientError, OSError):
+            if found := attempt():
+                return found
+        assert time.monotonic() < deadline, f"waited in vain for {what}"
+        time.sleep(0.2)
+
+
+def start(n, park_after=1):
+    seeds = f"--seeds {','.join(PEERS[:3])} --bootstrap-expect 3" if n < 3 else "--await-restore"
+    flags = f"server --node-id {n + 1} --data-dir node{n} --advertise 127.0.0.1 {seeds} --auth off --insecure-peers"
+    flags += f" --listen {APIS[n]} --peer-listen {PEERS[n]} --admin-listen {ADMINS[n]} --park-after-seconds {park_after}"
+    flags += " --election-min-ms 2000 --election-max-ms 3000 --partitions 1 --fifo-partitions 1 --unlimited-shards --service-metrics false"
+    with open(f"node{n}.log", "a") as log:
+        nodes[n] = subprocess.Popen([BINARY, *flags.split()], env={}, stdout=log, stderr=log)
+
+
+def kill(n):
+    nodes[n].kill()
+    nodes[n].wait()
+
+
+def millrace(command, n=0):
+    """The exit code and the output."""
+    done = subprocess.run([BINARY, *command.split(), "--server", PEERS[n]], env={}, text=True, timeout=PATIENCE + 300,
+                          stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+    return done.returncode, done.stdout
+
+
+def succeeds(command, n=0):
+    code, output = millrace(command, n)
+    assert code == 0, f"{command}: {output}"
+    return output
+
+
+def fails(command, reason):
+    code, output = millrace(command)
+    assert code != 0 and reason in output, f"{command}: {output}"
+
+
+def page(n, path):
+    with urllib.request.urlopen(f"http://{ADMINS[n]}{path}", timeout=60) as reply:
+        return json.load(reply)
+
+
+def text(name, n):
+    return f"{n:02}<{name}>".ljust(BYTES, ".")
+
+
+def numbers(name, texts):
+    """Checks the texts, and returns their numbers."""
+    assert all(one == text(name, int(one[:2])) for one in texts), [one[:20] for one in texts]
+    return [int(one[:2]) for one in texts]
+
+
+def create_queue(name, **attributes):
+    attributes |= {"FifoQueue": "true", "ContentBasedDeduplication": "true"}
+    urls[name] = sqs.create_queue(QueueName=name, Attributes=attributes)["QueueUrl"]
+
+
+def fill():
+    kinesis.create_stream(StreamName="stream", ShardCount=1)
+    create_queue("queue.fifo")
+    create_queue("dead.fifo")
+    create_queue("dying.fifo", RedrivePolicy=json.dumps({"deadLetterTargetArn": QUEUE_ARN.format("dead.fifo"), "maxReceiveCount": 1}))
+    settings = {"FifoTopic": "true", "ContentBasedDeduplication": "true", "ArchivePolicy": '{"MessageRetentionPeriod":1}'}
+    sns.create_topic(Name="topic.fifo", Attributes=settings)
+    video.control.create_stream(StreamName="camera", DataRetentionInHours=24)
+    video.put("camera", HEADER + b"".join(FRAGMENTS))
+    for n in ALL:
+        sns.publish(TopicArn=TOPIC, Message=text("topic.fifo", n), MessageGroupId="g")
+        for name in "queue.fifo", "dying.fifo":
+            sqs.send_message(QueueUrl=urls[name], MessageBody=text(name, n), MessageGroupId="g")
+    # From 4 MiB on, a shard's blocks would stay in the log.
+    for n in ALL[:16]:
+        kinesis.put_record(StreamName="stream", PartitionKey="key", Data=text("stream", n))
+
+
+def flip_everywhere():
+    """A parked group has all payloads in files, and none in memory."""
+
+    def are_parked(n):
+        parked = {one["queue"].rpartition("/")[2] for one in page(n, "/status")["replicas"] if one["parked"]}
+        return parked >= set(NAMES)
+
+    marks = [text(name, LOST)[:30].encode() for name in NAMES[:-1]] + [FRAGMENTS[1][700_000:700_030]]
+    for n in range(3):
+        until("parked groups", lambda: are_parked(n))
+        flipped = []
+        for path in filter(pathlib.Path.is_file, pathlib.Path(f"node{n}/letters").rglob("*")):
+            data = path.read_bytes()
+            for mark in (mark for mark in marks if mark in data):
+                with path.open("r+b") as file:
+                    os.pwrite(file.fileno(), bytes([mark[0] ^ 1]), data.index(mark))
+                flipped.append(mark)
+        equal(sorted(flipped), sorted(marks))
+
+
+def read_stream(kinesis=kinesis):
+    iterator = kinesis.get_shard_iterator(StreamName="stream", ShardId="shardId-000000000000", ShardIteratorType="TRIM_HORIZON")["ShardIterator"]
+    texts = []
+    for _ in range(20):
+        reply = kinesis.get_records(ShardIterator=iterator, Limit=2)
+        texts += [record["Data"].decode() for record in reply["Records"]]
+        iterator = reply["NextShardIterator"]
+    return numbers("stream", texts)
+
+
+def read_archive(sns=sns):
+    messages, asked = [], {"Arn": TOPIC, "Limit": 5}
+    while True:
+        reply = Admin(sns).call("PeekMessages", **asked)
+        messages += reply["Messages"]
+        asked["NextToken"] = reply["NextToken"]
+        if reply["AtEnd"]:
+            return [int(message["Body"][:2]) for message in messages]
+
+
+def drain(queue, name):
+    texts = []
+
+    def has_last():
+        for message in sqs.receive_message(QueueUrl=urls[queue], MaxNumberOfMessages=10, WaitTimeSeconds=1).get("Messages", []):
+            texts.append(message["Body"])
+            sqs.delete_message(QueueUrl=urls[queue], ReceiptHandle=message["ReceiptHandle"])
+        return texts[-1:] == [text(name, COUNT - 1)]
+
+    until(f"the last message in {queue}", has_last)
+    return numbers(name, list(dict.fromkeys(texts)))
+
+
+def receive_and_leave(name):
+    return sqs.receive_message(QueueUrl=urls[name], MaxNumberOfMessages=10, VisibilityTimeout=0)
+
+
+def meet_the_damage():
+    """The second receive of `dying.fifo` moves the lost message to the outbox."""
+    create_queue("replayed.fifo")
+    replay = json.dumps({"PointType": "Timestamp", "StartingPoint": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - 3600))})
+    sns.subscribe(TopicArn=TOPIC, Protocol="sqs", Endpoint=QUEUE_ARN.format("replayed.fifo"), Attributes={"RawMessageDelivery": "true", "ReplayPolicy": replay})
+    reads = [read_stream, lambda: get_media(video, "camera", "EARLIEST").read()]
+    reads += [functools.partial(receive_and_leave, name) for name in ("queue.fifo", "dying.fifo")]
+
+    def attempt(read):
+        with contextlib.suppress(ClientError, BotoCoreError):
+            read()
+
+    def is_all_named():
+        with ThreadPoolExecutor(len(reads)) as pool:
+            list(pool.map(attempt, reads))
+        code, output = millrace("status")
+        return code != 0 and "millrace cluster accept-loss" in output and f"cannot be repaired in {len(NAMES)} groups" in output
+
+    until("a status that names the command for each group", is_all_named)
+    attempt(reads[-1])
+    assert "millrace cluster accept-loss" in "".join(pathlib.Path(f"node{n}.log").read_text() for n in range(3))
+
+
+def accept():
+    """Returns the indexes of the stream's lost records."""
+    listed = succeeds("cluster accept-loss all --dry-run")
+    for name in "queue.fifo", "dying.fifo", "topic.fifo":
+        assert re.search(rf"/{name} loses 1 message\n  message {LOST + 1}, sent 2\d\d\d-", listed), listed
+    count, first, last = map(int, re.search(r"/stream loses (\d+) records\n  indexes (\d+) to (\d+), arrived 2\d\d\d-", listed).groups())
+    assert first <= LOST <= last and count == last - first + 1 <= 3, listed
+    fails("cluster accept-loss all", "nothing was done")
+    kill(2)
+    until("a refusal", lambda: "--without 3" in millrace("cluster accept-loss stream --yes")[1])
+    assert not any(pathlib.Path().glob("node*/letters/*/patches/*"))
+    until("the stream's consent", lambda: millrace("cluster accept-loss stream --yes --without 3")[0] == 0)
+    start(2)
+    # A group may still be electing, or the restarted node may not answer yet.
+    until("a healthy status", lambda: millrace("cluster accept-loss all --yes") and millrace("status")[0] == 0)
+    fails("cluster accept-loss dead.fifo --yes", "there is no loss to accept")
+    assert "AcceptLoss" in succeeds("events --kind admin")
+    return range(first, last + 1)
+
+
+def a_stream_skips_exactly_the_listed_records(lost):
+    equal(until("the stream", read_stream), [n for n in ALL[:16] if n not in lost])
+
+
+def a_fifo_group_goes_on(_):
+    equal(drain("queue.fifo", "queue.fifo"), REST)
+
+
+def an_outbox_goes_on(_):
+    def is_empty():
+        receive_and_leave("dying.fifo")
+        return sqs.get_queue_attributes(QueueUrl=urls["dead.fifo"], AttributeNames=["All"])["Attributes"]["ApproximateNumberOfMessages"] == str(len(REST))
+
+    until("all dead letters", is_empty)
+    equal(drain("dead.fifo", "dying.fifo"), REST)
+
+
+def a_topic_delivers_and_archives_the_rest(_):
+    equal(drain("replayed.fifo", "topic.fifo"), REST)
+    equal(until("the archive", read_archive), REST)
+
+
+def video_goes_on_behind_a_fragment_without_its_second_part(_):
+    first = min(row["FragmentNumber"] for row in video.archive.list_fragments(StreamName="camera")["Fragments"])
+    data = until("the video", lambda: get_media(video, "camera", "CONTINUATION_TOKEN", ContinuationToken=first).read())
+    assert FRAGMENTS[2] in data and FRAGMENTS[1][:1000] not in data
+
+
+def replicas_agree_and_a_backup_has_the_placeholders(lost):
+    until("equal replicas", lambda: millrace("cluster verify")[0] == 0)
+    succeeds("backup backups")
+    start(3)
+    until("the restore", lambda: millrace("restore backups", 3)[0] == 0)
+    equal(until("the restored stream", lambda: read_stream(client(URLS[3], service="kinesis"))), [n for n in ALL[:16] if n not in lost])
+    equal(until("the restored archive", lambda: read_archive(client(URLS[3], service="sns"))), REST)
+
+
+def main():
+    for n in range(3):
+        start(n, park_after=3600)
+    succeeds("status --wait")
+    fill()
+    # Each group writes all its payloads with one checkpoint when it parks.
+    for n in range(3):
+        kill(n)
+    for n in range(3):
+        start(n)
+    flip_everywhere()
+    meet_the_damage()
+    lost = accept()
+    checks = (
+        a_stream_skips_exactly_the_listed_records,
+        a_fifo_group_goes_on,
+        an_outbox_goes_on,
+        a_topic_delivers_and_archives_the_rest,
+        video_goes_on_behind_a_fragment_without_its_second_part,
+    )
+    with ThreadPoolExecutor(len(checks)) as pool:
+        list(pool.map(lambda check: check(lost), checks))
+    replicas_agree_and_a_backup_has_the_placeholders(lost)
+
+
+with tempfile.TemporaryDirectory() as directory:
+    os.chdir(directory)
+    try:
+        main()
+    except BaseException:
+        for log in sorted(pathlib.Path().glob("*.log")):
+            print(log, *log.read_text().splitlines()[-10:], sep="\n", file=sys.stderr)
+        raise
+    finally:
+        for n in nodes:
+            kill(n)
