@@ -34,9 +34,10 @@ pub struct Replica {
     opened_with: u64,
     checkpointed: AtomicU64,
     checkpoints_under_way: AtomicUsize,
-    /// Until when no checkpoint is tried, because there was no space for one.
-    no_space_until: Mutex<Option<Instant>>,
+    /// Until when no checkpoint is tried because one found no space, and the stored bytes then.
+    no_space_until: Mutex<Option<(Instant, u64)>>,
     no_space_times: AtomicU32,
+    lacks_good_copy: AtomicBool,
     /// Whether this node followed when it last asked for a checkpoint.
     follows: AtomicBool,
     unwritten: Mutex<Unwritten>,
@@ -82,6 +83,7 @@ impl Replica {
             checkpoints_under_way: AtomicUsize::new(0),
             no_space_until: Mutex::new(None),
             no_space_times: AtomicU32::new(0),
+            lacks_good_copy: AtomicBool::new(false),
             follows: AtomicBool::new(false),
             unwritten: Mutex::default(),
             has_ended: AtomicBool::new(false),
@@ -224,6 +226,15 @@ impl Replica {
         }
     }
 
+    /// Records whether a failed repair has heard from all replicas, and none had a good copy.
+    pub(crate) fn note_failed_repair(&self, lacks_good_copy: bool) {
+        self.lacks_good_copy.store(lacks_good_copy, Ordering::Relaxed);
+    }
+
+    pub(in crate::group) fn lacks_good_copy(&self) -> bool {
+        self.lacks_good_copy.load(Ordering::Relaxed)
+    }
+
     /// Stops the replica because its files are unreadable.
     pub fn fail(&self, error: &std::io::Error) {
         let broken = Broken {
@@ -281,7 +292,8 @@ impl Replica {
     pub(in crate::group) fn pause_for_space(&self) {
         let times = self.no_space_times.fetch_add(1, Ordering::Relaxed);
         let pause = NO_SPACE.pause(times);
-        *self.no_space_until.lock() = Some(Instant::now() + pause);
+        let bytes = self.read(Machine::stored_bytes);
+        *self.no_space_until.lock() = Some((Instant::now() + pause, bytes));
     }
 
     /// Changes from before the last cut that no checkpoint has. Only the store's writer uses them.
@@ -289,9 +301,12 @@ impl Replica {
         self.unwritten.lock()
     }
 
-    /// Whether a checkpoint may be tried.
+    /// Whether a checkpoint may be tried. The pause ends early once half of the data has gone.
     pub(in crate::group) fn may_have_space(&self) -> bool {
-        self.no_space_until.lock().is_none_or(|until| Instant::now() >= until)
+        let pause = *self.no_space_until.lock();
+        pause.is_none_or(|(until, bytes)| {
+            Instant::now() >= until || self.read(Machine::stored_bytes) < bytes / 2
+        })
     }
 
     /// Notes this node's role, before it asks for a checkpoint.

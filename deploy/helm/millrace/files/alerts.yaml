@@ -134,6 +134,16 @@ groups:
           description: Without uploads, the disks fill up and writes are throttled. Without reads, consumers of old data get errors and retry. Without cleanup, dead objects stay in the bucket.
           runbook: Search the node's log for `tiered storage has failed`, which gives the reason. Check the object store, the credentials, and that all nodes have the same `--tier-url`. The nodes resume automatically.
 
+      - alert: MillraceTieredObjectDamaged
+        expr: millrace_tier_objects_damaged > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has found {{ $value }} missing or damaged objects of tiered storage"
+          description: The bucket has the only copy of their records. Consumers, delivery streams and replays stop at such an object.
+          runbook: "`millrace status` names the objects and their records. Check `--tier-url` and the bucket's lifecycle rules. `millrace repair-tier BACKUPS` puts the objects back from a backup. With `--accept-loss`, readers skip those that no backup has."
+
       - alert: MillraceElectionStorm
         expr: max(increase(millrace_raft_terms_total[15m])) > 3 * max(millrace_raft_groups)
         for: 15m
@@ -480,6 +490,15 @@ groups:
           summary: "the delivery stream {{ $labels.stream }} has held a record for {{ $value | humanizeDuration }}"
           description: The longest buffering interval is 15 minutes, so deliveries are failing or falling behind. Records are dropped after 24 hours, and their backlog fills the disks until then.
           runbook: "`millrace firehose show STREAM` has the last error. Check that the store or endpoint is reachable, that the bucket and the Glue table exist, and that the stream's role may use them. Delivery resumes automatically."
+      - alert: MillraceFlinkApplicationFails
+        expr: max by (job, account, region, application) (millrace_flink_application_failing) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "the Flink application {{ $labels.application }} keeps failing"
+          description: Its job keeps restarting or is down, although its status may be RUNNING. Its input expires unread if this outlasts the stream's retention.
+          runbook: "`millrace analytics show APPLICATION` has the error. For a bad record, set `'scan.bad-records' = 'skip'` on the table. `millrace analytics update` continues from the last checkpoint."
       - alert: MillraceScalingFails
         expr: max by (job, account, region, scaling_group) (millrace_scaling_failing) > 0
         for: 5m

@@ -132,7 +132,11 @@ impl Follower {
                 break;
             };
             if self.position.is_some_and(|next| next < fragment.position) {
-                return Err(StoreError::Expired);
+                // Expiry takes the oldest fragments. Any other gap is a declared loss.
+                let oldest = self.reader.store.first(Select::ALL, 1).await?.pop();
+                if oldest.is_none_or(|oldest| oldest.position >= fragment.position) {
+                    return Err(StoreError::Expired);
+                }
             }
             self.select = Select::ALL.numbers(fragment.number + 1..);
             if self.position.is_none() && self.lacks_later_part(&fragment).await {
@@ -264,6 +268,7 @@ fn failure(error: StoreError, number: Option<u64>) -> ByteStream {
             Failure { id: 3000, code: "FRAGMENT_NOT_FOUND" }
         }
         StoreError::Key(_) => error.into(),
+        StoreError::Damaged => Failure { code: "DATA_DAMAGED", ..Failure::INTERNAL },
         StoreError::Throttled | StoreError::Unavailable => Failure::INTERNAL,
     };
     let (id, number) = (id.to_string(), number.map(format_number));
