@@ -78,7 +78,7 @@ impl Packed {
 }
 
 impl Payload {
-    /// Whether a block is a placeholder, as far as that is known without reading it.
+    /// Whether it is a placeholder, as far as that is known without reading it.
     pub(crate) fn is_known_placeholder(&self) -> bool {
         match self {
             Payload::InMemory(packed) => packed.is_placeholder(),

@@ -80,9 +80,16 @@ impl StateMachine for Queue {
 
     /// Receipt handles and FIFO sequence numbers contain sequences. Other partitions remember the
     /// numbers of the outbox.
+    ///
+    /// A damaged survivor has placeholders for the lost messages that other rows refer to. They
+    /// are removed here, before the new epoch can deliver them.
     fn skip_numbers(&mut self, skip: Skip) {
         self.next_sequence += skip.numbers();
         self.backlog.outbox.skip(skip.numbers());
+        let lost = self.backlog.iter().filter(|(_, it)| it.payload().is_known_placeholder());
+        for sequence in lost.map(|(sequence, _)| sequence).collect::<Vec<_>>() {
+            self.backlog.remove(sequence);
+        }
     }
 
     fn cut(&mut self) -> (Delta, DeferredRows) {
