@@ -2,6 +2,8 @@
 //!
 //! Only an operator starts this. A placeholder becomes the payload's patch, and the other replicas
 //! fetch it like any good copy. A queue gets none: the caller removes its messages with a command.
+//!
+//! Replicas that have all lost a file or its list cannot be patched. They close instead.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
@@ -13,7 +15,7 @@ use tonic::Code;
 use super::Groups;
 use crate::group::Group;
 use crate::machine::{MachineKind, Stored};
-use crate::store::{Location, RepairState};
+use crate::store::{Diagnosis, Location, RepairState};
 use crate::types::{GroupId, Millis, NodeId};
 
 /// One search reads at most this many files, and ends with this many lost payloads.
@@ -54,9 +56,7 @@ impl Groups {
         id: GroupId,
         without: &[NodeId],
     ) -> Attempt<Vec<LostPayload>> {
-        let failed = self.deps.checkpointer.damage().list(RepairState::Failed);
-        let failed = failed.into_iter().filter(|location| location.group == id);
-        let files: BTreeSet<u64> = failed.map(|location| location.file).collect();
+        let files: BTreeSet<u64> = self.failed_in(id).iter().map(|place| place.file).collect();
         let mut lost = Vec::new();
         for file in files.into_iter().take(FILES_MAX) {
             let group = self.wake(id).await.ok_or("the replica is not open")?;
@@ -97,6 +97,32 @@ impl Groups {
         store.damage().finish(location, RepairState::Readable);
         tracing::warn!(group = %location.group, number = lost.number, "gave up a lost payload");
         Ok(())
+    }
+
+    /// Whether the replica has lost a file or a list, and stays open because its group needs it.
+    ///
+    /// # Errors
+    /// If the store fails.
+    pub async fn waits_to_close(&self, id: GroupId) -> Attempt<bool> {
+        for location in self.failed_in(id) {
+            if matches!(self.diagnose(location).await?, Diagnosis::ListLost(_)) {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    /// Closes a replica, even if its group loses its majority. It reopens once it is whole.
+    pub fn close_damaged(&self, id: GroupId) {
+        if let Some(group) = self.get(id) {
+            group.replica().close_for_repair("a payload file or both copies of a list are lost");
+        }
+    }
+
+    fn failed_in(&self, id: GroupId) -> Vec<Location> {
+        let mut failed = self.deps.checkpointer.damage().list(RepairState::Failed);
+        failed.retain(|location| location.group == id);
+        failed
     }
 
     /// The payloads of a file that cannot be read.

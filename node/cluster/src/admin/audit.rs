@@ -103,7 +103,7 @@ impl Admin for Audited {
         &self,
         request: Request<pb::AcceptLossRequest>,
     ) -> Reply<pb::LostPayloads> {
-        if request.get_ref().accepted.is_empty() {
+        if request.get_ref().accepted.is_empty() && !request.get_ref().closes {
             return self.0.accept_loss(request).await;
         }
         let subject = self.group(request.get_ref().group);

@@ -1,6 +1,5 @@
 //! Gives up payloads that are damaged on all replicas of an open group, at an operator's request.
 
-use std::collections::BTreeMap;
 use std::time::Duration;
 
 use futures::future::join_all;
@@ -23,11 +22,13 @@ impl Service {
         let record = internal.catalog.read(|c| c.group(id).cloned());
         let record = record.ok_or_else(|| Status::not_found(format!("there is no group {id}")))?;
         let asked = record.members.iter().map(|node| self.router.ask(NodeId(*node), &request));
-        let mut payloads = BTreeMap::new();
+        let mut all = pb::LostPayloads::default();
         for answer in join_all(asked).await.into_iter().flatten() {
-            payloads.extend(answer.map_err(Status::failed_precondition)?);
+            let found = answer.map_err(Status::failed_precondition)?;
+            all.payloads.extend(found.payloads);
+            all.waiting_to_close.extend(found.waiting_to_close);
         }
-        let accepted = payloads.keys().filter(|number| request.accepted.contains(number));
+        let accepted = all.payloads.keys().filter(|number| request.accepted.contains(number));
         let entry = |number: &u64| SelectEntry { sequence: *number, ..SelectEntry::default() };
         let entries: Vec<SelectEntry> = accepted.map(entry).collect();
         if MachineKind::of_group(&record) == MachineKind::Queue && !entries.is_empty() {
@@ -35,7 +36,7 @@ impl Service {
             let done = internal.queue(id, QueueOp::Select(discard)).await;
             done.map_err(|error| Status::unavailable(error.to_string()))?;
         }
-        Ok(pb::LostPayloads { payloads })
+        Ok(all)
     }
 }
 
@@ -44,7 +45,7 @@ impl Question for pb::AcceptLossRequest {
     /// The node reads whole files.
     const TIMEOUT: Duration = Duration::from_secs(120);
     type Answerer = Admin;
-    type Answer = Result<BTreeMap<u64, pb::LostPayload>, String>;
+    type Answer = Result<pb::LostPayloads, String>;
 
     async fn answer(self, admin: &Admin) -> Option<Self::Answer> {
         Some(give_up_here(admin, self).await.map_err(|error| error.to_string()))
@@ -54,16 +55,24 @@ impl Question for pb::AcceptLossRequest {
 async fn give_up_here(
     admin: &Admin,
     request: pb::AcceptLossRequest,
-) -> Result<BTreeMap<u64, pb::LostPayload>, Box<dyn std::error::Error + Send + Sync>> {
-    let (groups, mut payloads) = (&admin.node.groups, BTreeMap::new());
+) -> Result<pb::LostPayloads, Box<dyn std::error::Error + Send + Sync>> {
+    let (groups, id) = (&admin.node.groups, GroupId(request.group));
+    let mut found = pb::LostPayloads::default();
+    if groups.waits_to_close(id).await? {
+        if request.closes {
+            groups.close_damaged(id);
+        }
+        found.waiting_to_close.push(groups.me().0);
+        return Ok(found);
+    }
     let without: Vec<NodeId> = request.without.iter().copied().map(NodeId).collect();
-    for lost in groups.lost_payloads(GroupId(request.group), &without).await? {
+    for lost in groups.lost_payloads(id, &without).await? {
         if request.accepted.contains(&lost.number) {
             groups.give_up(&lost).await?;
         }
         let (first, end) = (lost.indexes.start, lost.indexes.end);
         let (oldest_ms, newest_ms) = (lost.times.start().0, lost.times.end().0);
-        payloads.insert(lost.number, pb::LostPayload { first, end, oldest_ms, newest_ms });
+        found.payloads.insert(lost.number, pb::LostPayload { first, end, oldest_ms, newest_ms });
     }
-    Ok(payloads)
+    Ok(found)
 }

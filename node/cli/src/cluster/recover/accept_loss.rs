@@ -16,9 +16,13 @@ use raft::types::GroupId;
 
 use super::Consent;
 use super::describe::{holder, why_not};
-use super::judge::{Verdict, damaged, judge, log_of, members};
+use super::judge::{Verdict, damaged, judge, log_of, members, quarantined};
 use super::plan::meant;
-use crate::cluster::admin_client::{AdminClient, said};
+use crate::cluster::admin_client::{AdminClient, POLL_INTERVAL, said};
+
+const WARNING: &str = "\nWhat is listed as lost is gone for good, even if it was acknowledged.";
+/// How often the command looks whether replicas that it has closed know what they lack.
+const POLLS_MAX: usize = 240;
 
 /// Flags of `accept-loss`.
 #[derive(Args, Debug)]
@@ -53,29 +57,27 @@ pub(in crate::cluster) async fn run(asker: &mut AdminClient, flags: &Flags) -> a
     let status = asker.status().await?;
     let (mut plan, mut failed) = (Vec::new(), Vec::new());
     for group in meant(&flags.what, &status.groups)? {
-        let is_unrepaired = status.nodes.iter().any(|node| node.unrepaired.contains_key(&group.id));
         let planned = match judge(group, &status) {
-            Verdict::HasMajority if is_unrepaired => plan_giving_up(asker, group, flags).await,
-            Verdict::HasMajority => continue,
+            Verdict::HasMajority if !is_unrepaired(&status, group.id) => continue,
+            Verdict::HasMajority => plan_giving_up(asker, group, flags).await,
             _ => plan_recovery(group, &status, flags),
         };
         match planned {
-            Ok(planned) => plan.push(planned),
+            Ok((remedy, cost)) => plan.push((group.id, remedy, cost)),
             Err(error) => failed.push(format!("group {} is left out: {error:#}", group.id)),
         }
     }
-    ensure!(
-        !plan.is_empty() || !failed.is_empty(),
-        "there is no loss to accept: no group of {} needs it",
-        flags.what
-    );
-    let costs: Vec<&str> = plan.iter().map(|(_, cost)| cost.as_str()).collect();
-    let cost = costs.concat() + "\nThis data is permanently lost, even if it was acknowledged.";
-    if !plan.is_empty() && flags.consent.is_given(&flags.what, &cost)? {
-        for (remedy, cost) in plan {
-            match carry_out(asker, remedy, &cost, flags).await {
-                Ok(id) => eprintln!("Group {id} goes on. Check with `millrace status --wait`."),
-                Err(error) => failed.push(format!("{error:#}")),
+    ensure!(!plan.is_empty() || !failed.is_empty(), "there is no loss to accept in {}", flags.what);
+    let costs: String = plan.iter().map(|(.., cost)| cost.as_str()).collect();
+    if !plan.is_empty() && flags.consent.is_given(&flags.what, &(costs + WARNING))? {
+        for (id, remedy, cost) in plan {
+            let done = match remedy {
+                Remedy::GiveUp(request) => give_up(asker, request, flags).await,
+                Remedy::Recover(request) => recover(asker, request, &cost, flags).await,
+            };
+            match done {
+                Ok(()) => eprintln!("Group {id} goes on. Check with `millrace status --wait`."),
+                Err(error) => failed.push(format!("group {id} does not go on: {error:#}")),
             }
         }
     }
@@ -83,28 +85,51 @@ pub(in crate::cluster) async fn run(asker: &mut AdminClient, flags: &Flags) -> a
     Ok(())
 }
 
-/// Checks again what was listed, because the operator may have taken long. Returns the group.
-async fn carry_out(
+/// The nodes check again that the listed payloads are lost.
+async fn give_up(
     asker: &mut AdminClient,
-    remedy: Remedy,
+    request: pb::AcceptLossRequest,
+    flags: &Flags,
+) -> anyhow::Result<()> {
+    let (id, closes) = (request.group, request.closes);
+    asker.0.accept_loss(request).await.map_err(said)?;
+    if !closes {
+        return Ok(());
+    }
+    for _ in 0..POLLS_MAX {
+        tokio::time::sleep(POLL_INTERVAL).await;
+        let status = asker.status().await?;
+        let group = find(&status, id)?;
+        if judge(group, &status) == Verdict::HasMajority && !is_unrepaired(&status, id) {
+            return Ok(());
+        }
+        if let Ok((Remedy::Recover(request), cost)) = plan_recovery(group, &status, flags) {
+            flags.consent.is_given(&flags.what, &(cost.clone() + WARNING))?;
+            return recover(asker, request, &cost, flags).await;
+        }
+    }
+    bail!("its replicas have closed; if they do not reopen, run this command again")
+}
+
+/// Checks again what was listed, because the operator may have taken a long time to confirm.
+async fn recover(
+    asker: &mut AdminClient,
+    request: pb::UnsafeRecoverRequest,
     cost: &str,
     flags: &Flags,
-) -> anyhow::Result<u64> {
-    let (Remedy::GiveUp(pb::AcceptLossRequest { group: id, .. })
-    | Remedy::Recover(pb::UnsafeRecoverRequest { group: id, .. })) = remedy;
-    let done = async {
-        match remedy {
-            Remedy::GiveUp(request) => asker.0.accept_loss(request).await.map(drop).map_err(said),
-            Remedy::Recover(request) => {
-                let status = asker.status().await?;
-                let group = status.groups.iter().find(|group| group.id == id);
-                let (_, now) = plan_recovery(group.context("it was deleted")?, &status, flags)?;
-                ensure!(now == cost, "its replicas have changed in the meantime; try again");
-                asker.unsafe_recover(request).await
-            }
-        }
-    };
-    done.await.map(|()| id).with_context(|| format!("group {id} does not go on"))
+) -> anyhow::Result<()> {
+    let status = asker.status().await?;
+    let (_, now) = plan_recovery(find(&status, request.group)?, &status, flags)?;
+    ensure!(now == cost, "its replicas have changed in the meantime; try again");
+    asker.unsafe_recover(request).await
+}
+
+fn find(status: &pb::ClusterStatus, id: u64) -> anyhow::Result<&pb::Group> {
+    status.groups.iter().find(|group| group.id == id).context("it was deleted in the meantime")
+}
+
+fn is_unrepaired(status: &pb::ClusterStatus, id: u64) -> bool {
+    status.nodes.iter().any(|node| node.unrepaired.contains_key(&id))
 }
 
 async fn plan_giving_up(
@@ -113,15 +138,25 @@ async fn plan_giving_up(
     flags: &Flags,
 ) -> anyhow::Result<(Remedy, String)> {
     let without = flags.without.clone();
-    let mut request = pb::AcceptLossRequest { group: group.id, accepted: Vec::new(), without };
-    let lost = asker.0.accept_loss(request.clone()).await.map_err(said)?.into_inner().payloads;
+    let mut request = pb::AcceptLossRequest { group: group.id, without, ..Default::default() };
+    let lost = asker.0.accept_loss(request.clone()).await.map_err(said)?.into_inner();
+    if !lost.waiting_to_close.is_empty() {
+        let cost = format!(
+            "group {} of the {} has lost a payload file or its list on nodes {:?}\n  -> these \
+             replicas close, and copy what is left. Any loss is listed next.\n",
+            group.id,
+            holder(group),
+            lost.waiting_to_close
+        );
+        return Ok((Remedy::GiveUp(pb::AcceptLossRequest { closes: true, ..request }), cost));
+    }
     ensure!(
-        !lost.is_empty(),
+        !lost.payloads.is_empty(),
         "no payload is known to be lost; if `millrace status` still shows damage in a minute, \
          search the nodes' logs for \"cannot repair\""
     );
-    request.accepted = lost.keys().copied().collect();
-    Ok((Remedy::GiveUp(request), list(group, &lost)))
+    request.accepted = lost.payloads.keys().copied().collect();
+    Ok((Remedy::GiveUp(request), list(group, &lost.payloads)))
 }
 
 fn list(group: &pb::Group, lost: &BTreeMap<u64, pb::LostPayload>) -> String {
@@ -174,6 +209,14 @@ fn plan_recovery(
         bail!(
             "node {node} may have a copy, but does not answer; start it, or pass \
              `--without {node}` if its disk is lost"
+        );
+    }
+    // Its log may be the longest.
+    let is_unknown = |id: &u64| !replicas.contains_key(id) && !flags.without.contains(id);
+    if let Some(node) = quarantined(group, status).into_iter().find(is_unknown) {
+        bail!(
+            "the quarantined replica on node {node} has not told what it has; try again in a \
+             moment, or pass `--without {node}`"
         );
     }
     let mut text = format!("group {} of the {}, epoch {}\n", group.id, holder(group), group.epoch);

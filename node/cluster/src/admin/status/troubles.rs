@@ -1,5 +1,5 @@
-//! Finds the problems of a cluster whose groups all have leaders: throttled writes, and a tier that
-//! fails or has lost objects.
+//! Finds the problems of a cluster whose groups all have leaders: throttled writes, unrepaired
+//! payloads, and a tier that fails or has lost objects.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
@@ -9,7 +9,7 @@ use raft::types::GroupId;
 
 use crate::admin::pb;
 
-/// How many objects the advice names. `--output json` has all of them.
+/// How many objects or groups the advice names. `--output json` has all of them.
 const NAMED_MAX: usize = 10;
 
 /// A problem that makes `millrace status` fail.
@@ -26,6 +26,16 @@ pub struct Trouble {
 pub fn troubles(status: &pb::ClusterStatus) -> Vec<Trouble> {
     let mut found = Vec::new();
     let mut add = |code, summary, advice| found.push(Trouble { code, summary, advice });
+    let unrepaired = BTreeSet::from_iter(status.nodes.iter().flat_map(|it| it.unrepaired.keys()));
+    if !unrepaired.is_empty() {
+        let named = Vec::from_iter(unrepaired.iter().take(NAMED_MAX).map(|id| format!("g{id}")));
+        let (count, named) = (unrepaired.len(), named.join(", "));
+        add(
+            "PayloadsUnrepaired",
+            format!("Groups with damaged payloads that cannot be repaired: {count} ({named})."),
+            "Start any stopped node. If no copy is left, run `millrace cluster accept-loss all`.",
+        );
+    }
     let tiers = status.nodes.iter().filter_map(|node| Some((node.id, node.tier.as_ref()?)));
     let tiers = Vec::from_iter(tiers);
     if BTreeSet::from_iter(tiers.iter().map(|(_, tier)| &tier.location)).len() > 1 {
