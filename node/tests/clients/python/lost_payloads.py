@@ -31,7 +31,8 @@ PATIENCE = int(os.environ.get("PATIENCE_SECONDS", 240))
 APIS, PEERS, ADMINS = ([f"127.0.0.1:{PORT + 3 * n + offset}" for n in range(4)] for offset in range(3))
 URLS = [f"http://{address}" for address in APIS]
 TOPIC, QUEUE_ARN = "arn:aws:sns:us-east-1:000000000000:topic.fifo", "arn:aws:sqs:us-east-1:000000000000:{}"
-NAMES = "stream", "queue.fifo", "dying.fifo", "topic.fifo", "camera"
+NAMES = "stream", "cut", "queue.fifo", "dying.fifo", "cut.fifo", "topic.fifo", "camera"
+QUEUES = "queue.fifo", "cut.fifo", "dying.fifo"
 # A queue or a topic writes a payload file only for 4 MiB or more.
 COUNT, LOST, BYTES = 24, 8, 200_000
 ALL = list(range(COUNT))
@@ -105,9 +106,10 @@ def create_queue(name, **attributes):
 
 
 def fill():
-    kinesis.create_stream(StreamName="stream", ShardCount=1)
-    create_queue("queue.fifo")
-    create_queue("dead.fifo")
+    for name in "stream", "cut":
+        kinesis.create_stream(StreamName=name, ShardCount=1)
+    for name in "queue.fifo", "cut.fifo", "dead.fifo":
+        create_queue(name)
     create_queue("dying.fifo", RedrivePolicy=json.dumps({"deadLetterTargetArn": QUEUE_ARN.format("dead.fifo"), "maxReceiveCount": 1}))
     settings = {"FifoTopic": "true", "ContentBasedDeduplication": "true", "ArchivePolicy": '{"MessageRetentionPeriod":1}'}
     sns.create_topic(Name="topic.fifo", Attributes=settings)
@@ -115,11 +117,14 @@ def fill():
     video.put("camera", HEADER + b"".join(FRAGMENTS))
     for n in ALL:
         sns.publish(TopicArn=TOPIC, Message=text("topic.fifo", n), MessageGroupId="g")
-        for name in "queue.fifo", "dying.fifo":
+        for name in QUEUES:
             sqs.send_message(QueueUrl=urls[name], MessageBody=text(name, n), MessageGroupId="g")
     # From 4 MiB on, a shard's blocks would stay in the log.
     for n in ALL[:16]:
-        kinesis.put_record(StreamName="stream", PartitionKey="key", Data=text("stream", n))
+        for name in "stream", "cut":
+            kinesis.put_record(StreamName=name, PartitionKey="key", Data=text(name, n))
+    # A message that was received has a row of its own.
+    receive_and_leave("cut.fifo")
 
 
 def flip_everywhere():
@@ -142,14 +147,14 @@ def flip_everywhere():
         equal(sorted(flipped), sorted(marks))
 
 
-def read_stream(kinesis=kinesis):
-    iterator = kinesis.get_shard_iterator(StreamName="stream", ShardId="shardId-000000000000", ShardIteratorType="TRIM_HORIZON")["ShardIterator"]
+def read_stream(kinesis=kinesis, name="stream"):
+    iterator = kinesis.get_shard_iterator(StreamName=name, ShardId="shardId-000000000000", ShardIteratorType="TRIM_HORIZON")["ShardIterator"]
     texts = []
     for _ in range(20):
         reply = kinesis.get_records(ShardIterator=iterator, Limit=2)
         texts += [record["Data"].decode() for record in reply["Records"]]
         iterator = reply["NextShardIterator"]
-    return numbers("stream", texts)
+    return numbers(name, texts)
 
 
 def read_archive(sns=sns):
@@ -184,8 +189,8 @@ def meet_the_damage():
     create_queue("replayed.fifo")
     replay = json.dumps({"PointType": "Timestamp", "StartingPoint": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - 3600))})
     sns.subscribe(TopicArn=TOPIC, Protocol="sqs", Endpoint=QUEUE_ARN.format("replayed.fifo"), Attributes={"RawMessageDelivery": "true", "ReplayPolicy": replay})
-    reads = [read_stream, lambda: get_media(video, "camera", "EARLIEST").read()]
-    reads += [functools.partial(receive_and_leave, name) for name in ("queue.fifo", "dying.fifo")]
+    reads = [read_stream, lambda: read_stream(name="cut"), lambda: get_media(video, "camera", "EARLIEST").read()]
+    reads += [functools.partial(receive_and_leave, name) for name in QUEUES]
 
     def attempt(read):
         with contextlib.suppress(ClientError, BotoCoreError):
@@ -195,7 +200,7 @@ def meet_the_damage():
         with ThreadPoolExecutor(len(reads)) as pool:
             list(pool.map(attempt, reads))
         code, output = millrace("status")
-        return code != 0 and "millrace cluster accept-loss" in output and f"cannot be repaired in {len(NAMES)} groups" in output
+        return code != 0 and "millrace cluster accept-loss" in output and f"cannot be repaired: {len(NAMES)} " in output
 
     until("a status that names the command for each group", is_all_named)
     attempt(reads[-1])
@@ -215,11 +220,37 @@ def accept():
     assert not any(pathlib.Path().glob("node*/letters/*/patches/*"))
     until("the stream's consent", lambda: millrace("cluster accept-loss stream --yes --without 3")[0] == 0)
     start(2)
+    accept_cut_files()
     # A group may still be electing, or the restarted node may not answer yet.
     until("a healthy status", lambda: millrace("cluster accept-loss all --yes") and millrace("status")[0] == 0)
     fails("cluster accept-loss dead.fifo --yes", "there is no loss to accept")
     assert "AcceptLoss" in succeeds("events --kind admin")
     return range(first, last + 1)
+
+
+def accept_cut_files():
+    """The replicas cannot be patched. They close, and one of them begins a new epoch."""
+    until("three open replicas", lambda: all(len(group_of(name)["replica_states"]) == 3 for name in ("cut", "cut.fifo")))
+    for name in "cut", "cut.fifo":
+        files = [path for path in pathlib.Path().glob("node*/letters/*/*") if path.is_file() and f"<{name}>".encode() in path.read_bytes()]
+        equal(len(files), 3)
+        for path in files:
+            os.truncate(path, 1_000)
+    for name in "cut", "cut.fifo":
+        until("the whole file's loss", lambda: re.search("replicas close|survives", millrace(f"cluster accept-loss {name} --dry-run")[1]))
+        until("a new epoch", lambda: millrace(f"cluster accept-loss {name} --yes") and group_of(name)["epoch"] > 0)
+
+
+def group_of(name):
+    return next(group for group in page(0, "/status/cluster")["groups"] if (group["queue"] or "").endswith(f"/{name}"))
+
+
+def groups_go_on_without_a_whole_file(_):
+    """Only the stream's open block was not in the file. The queue delivers no placeholder."""
+    until("a put", lambda: kinesis.put_record(StreamName="cut", PartitionKey="key", Data=text("cut", 99)))
+    equal(list(dict.fromkeys(until("the stream", lambda: read_stream(name="cut")))), [15, 99])
+    until("a send", lambda: sqs.send_message(QueueUrl=urls["cut.fifo"], MessageBody=text("new", COUNT - 1), MessageGroupId="g"))
+    equal(drain("cut.fifo", "new"), [COUNT - 1])
 
 
 def a_stream_skips_exactly_the_listed_records(lost):
@@ -274,6 +305,7 @@ def main():
     lost = accept()
     checks = (
         a_stream_skips_exactly_the_listed_records,
+        groups_go_on_without_a_whole_file,
         a_fifo_group_goes_on,
         an_outbox_goes_on,
         a_topic_delivers_and_archives_the_rest,
