@@ -9,7 +9,7 @@
 //! - `describe`: the text for the operator
 //! - `accept_loss`: the command of that name, for groups whose replicas are damaged but not lost
 
-pub mod accept_loss;
+pub(crate) mod accept_loss;
 mod describe;
 mod judge;
 mod plan;
