@@ -175,6 +175,8 @@ def fill_all_kinds():
         sns.publish(TopicArn=topic, Message=text, MessageGroupId="g")
         for name in ("buffer", "expiring"):
             firehose.put_record(DeliveryStreamName=name, Record={"Data": text + "\n"})
+            # The flush that fails has only the first record.
+            until("a failed flush", lambda: text != texts()[0] or of_firehose("failures_total", name))
     camera, clip = video.create(), b"".join(fragment(40 * n, block(length=6000)) for n in range(900))
     return camera, persisted(video.put(camera, header() + clip))
 
