@@ -3,6 +3,7 @@
 use node_core::routing::router::Command;
 use raft::group::DamagedObject;
 use raft::groups::Groups;
+use raft::machine::Machine;
 use raft::machine::tier::{ObjectId, Objects};
 use raft::types::GroupId;
 use tonic::Status;
@@ -35,7 +36,12 @@ impl Service {
             lost.await.map_err(|error| Status::unavailable(error.to_string()))?;
             bucket.forget(id, name);
         }
-        Ok(pb::CheckObjectReply { is_whole: damage.is_none(), damage: damage.map(describe) })
+        let mut damage = damage.map(describe);
+        let times = |it: &Machine| it.as_video()?.times_of_blocks(object.first, object.end);
+        if let (Some(damage), Some(times)) = (&mut damage, group.replica().read(times)) {
+            (damage.oldest_ms, damage.newest_ms) = (times.0.0, times.1.0);
+        }
+        Ok(pb::CheckObjectReply { is_whole: damage.is_none(), damage })
     }
 }
 

@@ -281,7 +281,7 @@ def video_goes_on(key, camera, numbers):
         assert b"DATA_DAMAGED" in play()[1]
     except ClientError as error:
         assert code(error) == "DataDamaged", error
-    lose(key)
+    assert re.search(r"video of .*, 2\S+Z to 2\S+Z", lose(key))
     played, media = play()
     assert b"AWS_KINESISVIDEO_ERROR_CODE" not in media
     assert [is_played for is_played, _ in itertools.groupby(played)][-2:] == [False, True]

@@ -76,6 +76,14 @@ impl Video {
         self.pages.iter().map(|(_, page)| page).chain(&self.meta.page)
     }
 
+    /// The times of the pages to which the blocks from `first` to before `end` belong.
+    pub fn times_of_blocks(&self, first: u64, end: u64) -> Option<(Millis, Millis)> {
+        let page_of = |number: u64| {
+            self.all_pages().find(|page| page.block.is_none_or(|last| last >= number))
+        };
+        Some((Millis(page_of(first)?.oldest_ms), Millis(page_of(end.checked_sub(1)?)?.newest_ms)))
+    }
+
     fn is_full(&self, page: &Page) -> bool {
         let has_share = |used: u64, limit: u64| limit > 0 && used >= limit / SHARES;
         let settings = &self.meta.settings;

@@ -70,8 +70,10 @@ pub fn describe_damage(status: &pb::ClusterStatus, damage: &pb::DamagedObject) -
     };
     let [oldest, newest] = [damage.oldest_ms, damage.newest_ms].map(|ms| utc(ms).format("%FT%TZ"));
     let (id, state) = (damage.group, if damage.is_missing { "missing" } else { "damaged" });
+    let times =
+        if damage.newest_ms == 0 { String::new() } else { format!(", {oldest} to {newest}") };
     format!(
-        "{id:020}/{} is {state}: {contents} of {resource} ({}), {oldest} to {newest}",
+        "{id:020}/{} is {state}: {contents} of {resource} ({}){times}",
         damage.name,
         GroupId(id)
     )
