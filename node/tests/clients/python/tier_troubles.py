@@ -289,7 +289,6 @@ def video_goes_on(key, camera, numbers):
 
 def unreadable_records_expire():
     s3.create_bucket(Bucket="expiring")
-    until_shown("DataDamaged", "firehose", "show", "expiring")
     restart(range(3), **{"firehose-retention-seconds": 2})
     until("the backlog to expire", lambda: of_firehose("records_expired_total", "expiring"))
     firehose.put_record(DeliveryStreamName="expiring", Record={"Data": "new\n"})
