@@ -23,6 +23,9 @@ pub struct WalOptions {
     /// With more than this queued,
     /// [`GroupLog::wait_for_capacity`](super::GroupLog::wait_for_capacity) waits.
     pub queue_bytes_max: usize,
+    /// Whether a log that is damaged beyond its outlines opens in doubt, instead of being rejected.
+    /// It ends before damage in its last segment. For any other, all of it is set aside.
+    pub discards_damage: bool,
     /// Called after each batch, for metrics.
     pub observer: Option<BatchObserver>,
 }
@@ -71,6 +74,7 @@ impl Default for WalOptions {
             group_cache_bytes: 8 * MIB,
             node_cache_bytes: 64 * MIB,
             queue_bytes_max: 64 * MIB,
+            discards_damage: false,
             observer: None,
         }
     }
