@@ -38,6 +38,7 @@ mod evicted_log;
 mod heartbeats;
 mod lifecycle;
 mod listener;
+mod lost_payloads;
 mod maintain;
 mod parked;
 mod parking;
@@ -49,6 +50,7 @@ mod updates;
 
 use evicted_log::EvictedLogs;
 pub use listener::{Listener, WakeReason};
+pub use lost_payloads::LostPayload;
 use parked::Parked;
 pub use parked::ReplicaRequest;
 use quarantined::Quarantined;

@@ -175,6 +175,8 @@ def fill_all_kinds():
         sns.publish(TopicArn=topic, Message=text, MessageGroupId="g")
         for name in ("buffer", "expiring"):
             firehose.put_record(DeliveryStreamName=name, Record={"Data": text + "\n"})
+            # The flush that fails has only the first record.
+            until("a failed flush", lambda: text != texts()[0] or of_firehose("failures_total", name))
     camera, clip = video.create(), b"".join(fragment(40 * n, block(length=6000)) for n in range(900))
     return camera, persisted(video.put(camera, header() + clip))
 
@@ -279,7 +281,7 @@ def video_goes_on(key, camera, numbers):
         assert b"DATA_DAMAGED" in play()[1]
     except ClientError as error:
         assert code(error) == "DataDamaged", error
-    lose(key)
+    assert re.search(r"video of .*, 2\S+Z to 2\S+Z", lose(key))
     played, media = play()
     assert b"AWS_KINESISVIDEO_ERROR_CODE" not in media
     assert [is_played for is_played, _ in itertools.groupby(played)][-2:] == [False, True]
@@ -287,7 +289,6 @@ def video_goes_on(key, camera, numbers):
 
 def unreadable_records_expire():
     s3.create_bucket(Bucket="expiring")
-    until_shown("DataDamaged", "firehose", "show", "expiring")
     restart(range(3), **{"firehose-retention-seconds": 2})
     until("the backlog to expire", lambda: of_firehose("records_expired_total", "expiring"))
     firehose.put_record(DeliveryStreamName="expiring", Record={"Data": "new\n"})
