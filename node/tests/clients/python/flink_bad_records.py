@@ -92,7 +92,7 @@ def dead_letters_arrive(*expected):
 
 
 def an_update_rescues_a_failing_job():
-    fail_with(ISO_TIME, "2026-01-31T14:00:10Z")
+    fail_with(ISO_TIME, "field: clicked")
     put(NO_TIME)
     put(NO_JSON)
     millrace("analytics update clicks lenient.sql")

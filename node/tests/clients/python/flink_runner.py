@@ -9,11 +9,12 @@ import sys
 import tempfile
 import urllib.request
 
+from admin import Admin
 from cluster import equal, rejected
 from flink_support import Application, Runner, dev, failure, jvms, records, state_in_s3, succeeded, until
 from functions import is_running
 from identities import root, unique
-from kinesis_proxy import UNAVAILABLE, start_proxy
+from kinesis_proxy import UNAVAILABLE, error, start_proxy
 
 # With this interval, only the runner starts checkpoints.
 A_WEEK_MS = 7 * 24 * 3600 * 1000
@@ -146,7 +147,7 @@ def takeovers(admin):
 
 
 def interrupted_stops(admin):
-    """The JVM dies after a stop's snapshot: once before its sink has written, and once after."""
+    """The JVM dies after a stop's snapshot: before its sink has written, after that, and by a force stop."""
     reads, writes, fault = [], [], None
 
     def intercept(call):
@@ -173,6 +174,40 @@ def interrupted_stops(admin):
             fault = None
             succeeded(counter.outcome(stop))
             equal(counter.written(), counter.expected)
+
+        succeeded(counter.start())
+        reads, writes, fault = [], [], "lost request"
+        counter.put()
+        until("the job to read", lambda: any(reads[:-3]))
+        counter.call("stop_application")
+        until("the commit", lambda: writes)
+        succeeded(counter.stop(force=True))
+        fault = None
+        succeeded(counter.start())
+        equal(counter.written(), counter.expected)
+
+
+def recoveries(admin):
+    """A job is no longer failing once the cause is gone."""
+    is_denied = False
+
+    def intercept(call):
+        return error("AccessDeniedException") if is_denied and call.operation == "GetRecords" else call.forward()
+
+    def trouble():
+        [found] = Admin(admin.client("sqs")).call("GetOverview", Kinds=["application"])["Resources"]
+        return found.get("Trouble", {})
+
+    counter = Counter(admin, f", 'endpoints' = '{start_proxy(admin.endpoints, intercept)}'")
+    with Runner(admin):
+        succeeded(counter.start())
+        counter.counts()
+        is_denied = True
+        until("the failure", lambda: trouble().get("Severity") == "critical")
+        assert "AccessDenied" in trouble()["Summary"], trouble()
+        is_denied = False
+        counter.counts()
+        until("the recovery", lambda: not trouble())
 
 
 def in_dev(port):
@@ -211,4 +246,4 @@ def in_dev(port):
 if sys.argv[1] == "in_dev":
     in_dev(sys.argv[2])
 else:
-    {it.__name__: it for it in (basics, in_s3, updates, takeovers, interrupted_stops)}[sys.argv[1]](root(sys.argv[2:]))
+    {it.__name__: it for it in (basics, in_s3, updates, takeovers, interrupted_stops, recoveries)}[sys.argv[1]](root(sys.argv[2:]))

@@ -43,6 +43,11 @@ fn an_interrupted_stop_writes_exactly_once() {
 }
 
 #[test]
+fn a_job_is_failing_until_it_recovers() {
+    pass("recoveries");
+}
+
+#[test]
 fn dev_runs_applications_across_restarts_and_resets() {
     let mut script = scenario("in_dev");
     let ports = Ports::reserve().unwrap();
