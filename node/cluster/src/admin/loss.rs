@@ -58,10 +58,12 @@ async fn give_up_here(
 ) -> Result<pb::LostPayloads, Box<dyn std::error::Error + Send + Sync>> {
     let (groups, id) = (&admin.node.groups, GroupId(request.group));
     let mut found = pb::LostPayloads::default();
+    if request.closes {
+        // Every replica closes, because only then does it check all its files.
+        groups.close_damaged(id);
+        return Ok(found);
+    }
     if groups.waits_to_close(id).await? {
-        if request.closes {
-            groups.close_damaged(id);
-        }
         found.waiting_to_close.push(groups.me().0);
         return Ok(found);
     }

@@ -184,6 +184,10 @@ def receive_and_leave(name):
     return sqs.receive_message(QueueUrl=urls[name], MaxNumberOfMessages=10, VisibilityTimeout=0)
 
 
+def visible(name):
+    return int(sqs.get_queue_attributes(QueueUrl=urls[name], AttributeNames=["All"])["Attributes"]["ApproximateNumberOfMessages"])
+
+
 def meet_the_damage():
     """The second receive of `dying.fifo` moves the lost message to the outbox."""
     create_queue("replayed.fifo")
@@ -200,10 +204,10 @@ def meet_the_damage():
         with ThreadPoolExecutor(len(reads)) as pool:
             list(pool.map(attempt, reads))
         code, output = millrace("status")
-        return code != 0 and "millrace cluster accept-loss" in output and f"cannot be repaired: {len(NAMES)} " in output
+        return code == 8 and "millrace cluster accept-loss" in output and f"cannot be repaired: {len(NAMES)} " in output
 
     until("a status that names the command for each group", is_all_named)
-    attempt(reads[-1])
+    until("the lost message in the outbox", lambda: attempt(reads[-1]) or visible("dying.fifo") < COUNT - LOST)
     assert "millrace cluster accept-loss" in "".join(pathlib.Path(f"node{n}.log").read_text() for n in range(3))
 
 
@@ -264,7 +268,7 @@ def a_fifo_group_goes_on(_):
 def an_outbox_goes_on(_):
     def is_empty():
         receive_and_leave("dying.fifo")
-        return sqs.get_queue_attributes(QueueUrl=urls["dead.fifo"], AttributeNames=["All"])["Attributes"]["ApproximateNumberOfMessages"] == str(len(REST))
+        return visible("dead.fifo") == len(REST)
 
     until("all dead letters", is_empty)
     equal(drain("dead.fifo", "dying.fifo"), REST)

@@ -142,7 +142,7 @@ async fn plan_giving_up(
     let lost = asker.0.accept_loss(request.clone()).await.map_err(said)?.into_inner();
     if !lost.waiting_to_close.is_empty() {
         let cost = format!(
-            "group {} of the {} has lost a payload file or its list on nodes {:?}\n  -> these \
+            "group {} of the {} has lost a payload file or its list on nodes {:?}\n  -> all its \
              replicas close, and copy what is left. Any loss is listed next.\n",
             group.id,
             holder(group),
@@ -221,7 +221,7 @@ fn plan_recovery(
     }
     let mut text = format!("group {} of the {}, epoch {}\n", group.id, holder(group), group.epoch);
     for (node, pb::Damage { last_index, last_term, losses, .. }) in &replicas {
-        let lost = if losses.is_empty() { "nothing".to_owned() } else { losses.join("; ") };
+        let lost = if losses.is_empty() { "nothing known".to_owned() } else { losses.join("; ") };
         let _ = writeln!(
             text,
             "  node {node}: log up to entry {last_index} of term {last_term}; lost: {lost}"
