@@ -53,7 +53,7 @@ def until(what, attempt):
         time.sleep(0.2)
 
 
-def start(n, park_after=1):
+def start(n, park_after=3600):
     seeds = f"--seeds {','.join(PEERS[:3])} --bootstrap-expect 3" if n < 3 else "--await-restore"
     flags = f"server --node-id {n + 1} --data-dir node{n} --advertise 127.0.0.1 {seeds} --auth off --insecure-peers"
     flags += f" --listen {APIS[n]} --peer-listen {PEERS[n]} --admin-listen {ADMINS[n]} --park-after-seconds {park_after}"
@@ -65,6 +65,13 @@ def start(n, park_after=1):
 def kill(n):
     nodes[n].kill()
     nodes[n].wait()
+
+
+def restart(park_after):
+    for n in range(3):
+        kill(n)
+    for n in range(3):
+        start(n, park_after)
 
 
 def millrace(command, n=0):
@@ -190,6 +197,7 @@ def visible(name):
 
 def meet_the_damage():
     """The second receive of `dying.fifo` moves the lost message to the outbox."""
+    until("the nodes", lambda: all(page(n, "/status")["ready"] for n in range(3)))
     create_queue("replayed.fifo")
     replay = json.dumps({"PointType": "Timestamp", "StartingPoint": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - 3600))})
     sns.subscribe(TopicArn=TOPIC, Protocol="sqs", Endpoint=QUEUE_ARN.format("replayed.fifo"), Attributes={"RawMessageDelivery": "true", "ReplayPolicy": replay})
@@ -234,14 +242,14 @@ def accept():
 
 def accept_cut_files():
     """The replicas cannot be patched. They close, and one of them begins a new epoch."""
-    until("three open replicas", lambda: all(len(group_of(name)["replica_states"]) == 3 for name in ("cut", "cut.fifo")))
+    until("the restarted node", lambda: all(len(group_of(name)["replica_states"]) == 3 for name in ("cut", "cut.fifo")))
     for name in "cut", "cut.fifo":
         files = [path for path in pathlib.Path().glob("node*/letters/*/*") if path.is_file() and f"<{name}>".encode() in path.read_bytes()]
         equal(len(files), 3)
         for path in files:
             os.truncate(path, 1_000)
     for name in "cut", "cut.fifo":
-        until("the whole file's loss", lambda: re.search("replicas close|survives", millrace(f"cluster accept-loss {name} --dry-run")[1]))
+        until("the whole file's loss", lambda: "replicas close" in millrace(f"cluster accept-loss {name} --dry-run")[1])
         until("a new epoch", lambda: millrace(f"cluster accept-loss {name} --yes") and group_of(name)["epoch"] > 0)
 
 
@@ -296,15 +304,13 @@ def replicas_agree_and_a_backup_has_the_placeholders(lost):
 
 def main():
     for n in range(3):
-        start(n, park_after=3600)
+        start(n)
     succeeds("status --wait")
     fill()
     # Each group writes all its payloads with one checkpoint when it parks.
-    for n in range(3):
-        kill(n)
-    for n in range(3):
-        start(n)
+    restart(park_after=1)
     flip_everywhere()
+    restart(park_after=3600)
     meet_the_damage()
     lost = accept()
     checks = (
