@@ -11,8 +11,9 @@ use crate::env::BoxFuture;
 use crate::group::{Group, closed_payloads, describe};
 use crate::peers::pb::{self, frame::Body};
 use crate::peers::server::ReplicaService;
+use crate::peers::snapshot::BACKUP;
 use crate::planted::{Bug, planted};
-use crate::types::GroupId;
+use crate::types::{GroupId, NodeId};
 
 /// The catalog's replica here may hear of a new group a little later than others. How often, and
 /// after which pause, the group is looked for.
@@ -135,7 +136,10 @@ impl ReplicaService for ClosedReplica {
         request: pb::SnapshotRequest,
     ) -> BoxFuture<'static, Result<pb::SnapshotChunk, Status>> {
         async move {
-            let group = self.open_for_state().await?;
+            // Damaged replicas that are being opened would wait for each other. They ask again.
+            let limit = if NodeId(request.from) == BACKUP { Duration::MAX } else { 2 * WAKE_MAX };
+            let group = tokio::time::timeout(limit, self.open_for_state()).await;
+            let group = group.map_err(|_| Status::not_found("the replica is being opened"))??;
             group.read_snapshot(request).await
         }
         .boxed()

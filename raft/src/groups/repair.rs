@@ -76,7 +76,7 @@ impl Groups {
                         let Location { group, file, at } = location;
                         tracing::error!(%group, file, at, %error,
                             "cannot repair a damaged payload file; retrying. If no good copy is \
-                             left, run `millrace cluster accept-loss {group}`");
+                             left, run `millrace cluster accept-loss {}`", group.0);
                     }
                     retry_at.get_or_insert(Instant::now() + RETRY_PAUSE);
                     RepairState::Failed

@@ -46,6 +46,11 @@ impl Opening<'_> {
             tracing::info!(group = %self.id, index, "requesting a snapshot in place of what is lost");
             let epoch = epoch::of_term(self.end(log).await?.0);
             let Some(fetched) = self.fetch_from_any(Wanted::Covering(index), epoch).await? else {
+                if !lost.is_empty() && self.closed != Closed::Damaged {
+                    // Only the first lost chunk was tried.
+                    let thorough = Opening { closed: Closed::Damaged, ..*self };
+                    return Box::pin(thorough.make_whole(log)).await;
+                }
                 let gap = Some(gap(log.wal(), replica.as_ref())).filter(|gap| !gap.is_empty());
                 lost.extend(gap.filter(|_| lost.is_empty()).map(Loss::Checkpoint));
                 lost.extend(Loss::runs(&log.wal().damaged(), Loss::Entries));

@@ -14,10 +14,10 @@ use node_cluster::admin::{names, pb};
 use raft::group::epoch;
 use raft::types::GroupId;
 
-use super::Consent;
 use super::describe::{holder, why_not};
 use super::judge::{Verdict, damaged, judge, log_of, members, quarantined};
 use super::plan::meant;
+use super::{ALL, Consent};
 use crate::cluster::admin_client::{AdminClient, POLL_INTERVAL, said};
 
 const WARNING: &str = "\nWhat is listed as lost is gone for good, even if it was acknowledged.";
@@ -60,7 +60,9 @@ pub(in crate::cluster) async fn run(asker: &mut AdminClient, flags: &Flags) -> a
         let planned = match judge(group, &status) {
             Verdict::HasMajority if !is_unrepaired(&status, group.id) => continue,
             Verdict::HasMajority => plan_giving_up(asker, group, flags).await,
-            _ => plan_recovery(group, &status, flags),
+            Verdict::Damaged(_) => plan_recovery(group, &status, flags),
+            _ if flags.what == ALL => continue,
+            verdict => Err(anyhow::anyhow!(why_not(group, &verdict))),
         };
         match planned {
             Ok((remedy, cost)) => plan.push((group.id, remedy, cost)),
@@ -203,6 +205,10 @@ fn plan_recovery(
         (!it.lacks_checkpoint, it.last_term, it.last_index, Reverse((it.losses.len(), **node)))
     });
     let (&survivor, damage) = best.context("it has no replica")?;
+    ensure!(
+        epoch::of_term(damage.last_term) >= group.epoch || !flags.without.is_empty(),
+        "its loss was accepted already; wait with `millrace status --wait`"
+    );
     let is_alive = |id: u64| status.nodes.iter().any(|node| node.id == id && node.alive);
     let is_silent = |id: &u64| !is_alive(*id) || damage.silent.contains(id);
     if let Some(node) = members.iter().find(|id| is_silent(id) && !flags.without.contains(id)) {
