@@ -14,7 +14,8 @@ use sim_tests::search::trust;
 use sim_tests::services::WORKLOADS;
 
 /// The options that change a scenario.
-const SHAPING: [&str; 6] = ["recovery", "workload", "encryption", "only", "clients", "load"];
+const SHAPING: [&str; 7] =
+    ["recovery", "workload", "encryption", "damage", "only", "clients", "load"];
 
 /// Plays simulated clusters under faults, and checks what they do. Exits with 1 if a rule is
 /// broken.
@@ -51,10 +52,13 @@ pub(crate) struct Options {
     /// Encrypts the disks in every seed, not only in every fourth. Also gives resources KMS keys.
     #[arg(long, conflicts_with_all = ["scenario", "regressions"])]
     pub(crate) encryption: bool,
+    /// Damages the files of all nodes in every seed, not only in every fifth.
+    #[arg(long, conflicts_with_all = ["scenario", "regressions", "recovery"])]
+    pub(crate) damage: bool,
 
     /// With --seed, plants this bug. With --planted, searches only for this one.
     #[arg(long, conflicts_with_all = ["seeds", "scenario", "regressions"])]
-    #[arg(conflicts_with_all = ["recovery", "workload", "encryption"])]
+    #[arg(conflicts_with_all = ["recovery", "workload", "encryption", "damage"])]
     bug: Option<Bug>,
     /// Plays the scenario of --bug without the bug.
     #[arg(long, requires_all = ["bug", "seed"])]
@@ -112,6 +116,7 @@ impl Options {
     pub(crate) fn what(&self) -> anyhow::Result<What> {
         if let Some(seed) = self.seed {
             let drawn = Scenario::draw(seed).with_encryption_if(self.encryption);
+            let drawn = drawn.with_damage_if(self.damage);
             let scenario = if let Some(bug) = self.bug {
                 Scenario { planted: (!self.clean).then_some(bug), ..trust::scenario(bug, seed) }
             } else if self.recovery {
@@ -134,6 +139,7 @@ impl Options {
                 recovery: self.recovery,
                 workload: self.workload.clone(),
                 encryption: self.encryption,
+                damage: self.damage,
             }));
         }
         if self.planted {
@@ -171,9 +177,9 @@ impl Options {
         let clean = if self.clean { " --clean" } else { "" };
         let recovery = if self.recovery { " --recovery" } else { "" };
         let encryption = if self.encryption { " --encryption" } else { "" };
-        format!(
-            "cargo run --profile sim -p sim-tests -- {what}{bug}{clean}{recovery}{encryption}{cut}"
-        )
+        let damage = if self.damage { " --damage" } else { "" };
+        let flags = format!("{bug}{clean}{recovery}{encryption}{damage}{cut}");
+        format!("cargo run --profile sim -p sim-tests -- {what}{flags}")
     }
 }
 

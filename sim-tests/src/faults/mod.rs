@@ -1,7 +1,8 @@
 //! Fault injection. Each fault is a file with a [`Fault`], and a line in [`FAULTS`].
 //!
 //! Faults stay within what the cluster promises to survive: at most one node, the scenario's
-//! victim, loses synced data. The exception is `ruin`, after which different rules apply.
+//! victim, loses synced data. The faults in `damage.rs` harm all nodes, but in different places.
+//! After `ruin`, different rules apply.
 
 use std::ops::Range;
 use std::time::Duration;
@@ -13,6 +14,7 @@ pub(crate) mod bit_rot;
 mod catalog_away;
 mod clock;
 mod clock_years;
+pub(crate) mod damage;
 mod delay;
 mod disk_full;
 mod disk_slow;
@@ -99,4 +101,6 @@ pub const FAULTS: &[&Fault] = &[
     &upgrade::UPGRADE,
     &catalog_away::CATALOG_AWAY,
     &bit_rot::BIT_ROT,
+    &damage::ABSENCE,
+    &damage::LATENT_DAMAGE,
 ];

@@ -1,5 +1,6 @@
-//! A used sector of the victim's log is corrupted while the node is down. The node must refuse to
-//! start, unless the corrupted data is no longer needed.
+//! A used sector of the victim's log is corrupted while the node is down. The node must get what
+//! it has lost from its outline and its peers before it takes part. It may refuse to start if the
+//! outline lacks the sector's batches, too.
 
 use std::time::Duration;
 

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use super::{Client, Occurrence, Scenario};
 use crate::faults::bit_rot::BIT_ROT;
+use crate::faults::damage::{ABSENCE, LATENT_DAMAGE};
 use crate::faults::ruin::RUIN;
 use crate::faults::wipe::WIPE;
 use crate::faults::{FAULTS, Fault};
@@ -23,6 +24,10 @@ const OPERATORS_PERCENT: u64 = 30;
 const LONG: Duration = Duration::from_secs(100);
 /// So many of a hundred runs may have them. The others take half the time.
 const LONG_PERCENT: u64 = 30;
+/// One of this many seeds damages the files of all nodes.
+const DAMAGE_EVERY: u64 = 5;
+/// These faults could take the good copy that such a run leaves.
+const LOSING_DATA: &[&str] = &["bit_rot", "lost_checkpoint", "page_cache", "rot", "ruin", "wipe"];
 
 impl Scenario {
     /// The scenario of a seed.
@@ -76,6 +81,37 @@ impl Scenario {
         scenario.schedule = schedule(&root.child("faults"), load_end);
         scenario.deadline = scenario.end();
         scenario
+    }
+
+    /// The same with the faults of `faults/damage.rs`, if `is_forced` or in every fifth seed. They
+    /// replace the other faults that lose data. The load must last at least 15 seconds.
+    #[must_use]
+    pub fn with_damage_if(mut self, is_forced: bool) -> Scenario {
+        if !is_forced && self.seed % DAMAGE_EVERY != DAMAGE_EVERY - 1 {
+            return self;
+        }
+        let first = self.schedule.iter().map(|occurrence| occurrence.number + 1).max();
+        self.schedule.retain(|occurrence| !LOSING_DATA.contains(&FAULTS[occurrence.fault].name));
+        let mut rng = Rng::new(self.seed).child("damage");
+        let load_ms = (self.load_end - self.begin).as_millis() as u64;
+        // The absent files are back before the damage comes, and the repairs get a few seconds.
+        let mut earliest_ms = 3_000;
+        let plan = [(&ABSENCE, load_ms / 3), (&LATENT_DAMAGE, load_ms - 4_000)];
+        for (number, (kind, latest_ms)) in (first.unwrap_or(0)..).zip(plan) {
+            let fault = FAULTS.iter().position(|known| known.name == kind.name);
+            let at_ms = rng.range(earliest_ms..latest_ms);
+            let until_ms = at_ms + rng.range(kind.lasts_ms.clone());
+            earliest_ms = until_ms + 1_000;
+            self.schedule.push(Occurrence {
+                number,
+                fault: fault.expect("the fault is in the table"),
+                at: self.begin + Duration::from_millis(at_ms),
+                until: self.begin + Duration::from_millis(until_ms),
+                rng: Rng::new(rng.next()),
+            });
+        }
+        self.schedule.sort_by_key(|occurrence| (occurrence.at, occurrence.fault));
+        self
     }
 }
 

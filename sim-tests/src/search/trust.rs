@@ -43,7 +43,7 @@ fn workload(bug: Bug) -> Option<&'static str> {
         Bug::ProducerForgotten => Some("producers"),
         Bug::LeaseCutShort => Some("applications"),
         Bug::FragmentStoredTwice | Bug::PersistedEarly => Some("cameras"),
-        Bug::RepairMisplaced => Some("cameras"),
+        Bug::RepairMisplaced | Bug::AbsenceAsDeletion => Some("cameras"),
         Bug::TieredUnwritten | Bug::LiveObjectDeleted => Some("year"),
         Bug::NoiseUnheard => Some("tenants"),
         Bug::MoveUnclosed => Some("move_tasks"),
@@ -76,7 +76,7 @@ pub fn scenario(bug: Bug, seed: u64) -> Scenario {
     if bug == Bug::NumbersReused {
         scenario = scenario.with_recovery();
     }
-    if bug == Bug::RepairMisplaced {
+    if matches!(bug, Bug::RepairMisplaced | Bug::AbsenceAsDeletion) {
         // Frequent checkpoints put payloads into files.
         scenario.checkpoint_bytes = 4 << 10;
     }
@@ -94,7 +94,11 @@ pub fn scenario(bug: Bug, seed: u64) -> Scenario {
         scenario.clients.truncate(2);
         return scenario;
     }
-    scenario.cut(&Cut { load_s: Some(LOAD_S), ..Cut::default() })
+    let scenario = scenario.cut(&Cut { load_s: Some(LOAD_S), ..Cut::default() });
+    if matches!(bug, Bug::LostEntryDropped | Bug::AbsenceAsDeletion) {
+        return scenario.with_damage_if(true);
+    }
+    scenario
 }
 
 /// Searches for `only`, or for all bugs that are not rare. Prints the first seed and the rule that

@@ -19,7 +19,7 @@ use super::cluster::DATA;
 use super::{Cluster, Watch};
 use crate::history::Timeline;
 use crate::rng::Rng;
-use crate::world::{self, Dials, names};
+use crate::world::{self, AbsentFile, Dials, FileKind, Share, names};
 
 /// One host.
 pub struct Host {
@@ -41,6 +41,7 @@ pub struct Host {
     before_next_life: Mutex<Vec<Harm>>,
     /// What is on the disk is not what was written. An empty one is rejected by the cluster.
     is_spoilt: AtomicBool,
+    absent_files: Mutex<Vec<AbsentFile>>,
 }
 
 /// What happens to a disk between two lives.
@@ -55,6 +56,12 @@ pub(crate) enum Harm {
     SpoiltCheckpoint(GroupId, Rng),
     /// Power was lost, and with it pages whose sync had failed.
     LostPages,
+    /// Files are damaged, but other hosts have good copies.
+    Latent(Share),
+    /// Files are absent until [`Harm::PutBack`].
+    TakeAway(FileKind),
+    /// The absent files return.
+    PutBack,
 }
 
 impl Host {
@@ -79,6 +86,7 @@ impl Host {
             ended: AtomicBool::new(false),
             before_next_life: Mutex::default(),
             is_spoilt: AtomicBool::new(false),
+            absent_files: Mutex::default(),
         })
     }
 
@@ -149,9 +157,15 @@ impl Host {
         let checkpoints = Path::new(DATA).join("checkpoints");
         let harms = std::mem::take(&mut *self.before_next_life.lock());
         for harm in harms {
-            // What a failed sync left behind must not matter.
-            if !matches!(harm, Harm::LostPages) {
+            // The node must go on after these.
+            if !matches!(
+                harm,
+                Harm::LostPages | Harm::Latent(_) | Harm::TakeAway(_) | Harm::PutBack
+            ) {
                 self.is_spoilt.store(true, Ordering::Relaxed);
+            }
+            if matches!(harm, Harm::Rot(_) | Harm::Latent(_)) {
+                self.watch.expect_damaged_log(NodeId(self.id));
             }
             let what = match harm {
                 Harm::Wipe => {
@@ -168,6 +182,17 @@ impl Host {
                 Harm::LostCheckpoint(group) => world::lose_checkpoint(&checkpoints, group),
                 Harm::SpoiltCheckpoint(group, mut rng) => {
                     world::spoil_checkpoint(&checkpoints, group, &mut rng)
+                }
+                Harm::Latent(share) => share.damage(Path::new(DATA), &self.dials),
+                Harm::TakeAway(kind) => world::take_away(Path::new(DATA), kind).map(|files| {
+                    let what = format!("{} files are absent", files.len());
+                    self.absent_files.lock().extend(files);
+                    what
+                }),
+                Harm::PutBack => {
+                    let files = std::mem::take(&mut *self.absent_files.lock());
+                    let count = world::put_back(Path::new(DATA), files);
+                    count.map(|count| format!("{count} files are back"))
                 }
             };
             let what =

@@ -49,6 +49,10 @@ impl Probe for NodeWatch {
         self.watch.see(self.node, group, &Step::Left);
     }
 
+    fn log_damaged(&self) {
+        self.watch.see_damaged_log(self.node);
+    }
+
     fn opened(&self, group: GroupId, kept: RecoveredState) {
         self.watch.see(self.node, group, &Step::Opened(kept));
     }

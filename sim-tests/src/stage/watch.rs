@@ -25,6 +25,8 @@ struct Seen {
     /// Deleted groups. A node whose catalog is behind may open one again, empty; nobody relies on
     /// it.
     forgotten: BTreeSet<GroupId>,
+    /// The nodes whose logs a fault has damaged.
+    damaged_logs: BTreeSet<NodeId>,
     votes: Last,
     appends: Last,
     steps: u64,
@@ -57,6 +59,7 @@ impl Watch {
             violations: Vec::new(),
             leaders: BTreeMap::new(),
             forgotten: BTreeSet::new(),
+            damaged_logs: BTreeSet::new(),
             votes: Last::default(),
             appends: Last::default(),
             steps: 0,
@@ -82,6 +85,19 @@ impl Watch {
         let violation = Violation::of_steps(rule, what, at);
         self.timeline.add(at, "check", format!("VIOLATION {violation}"));
         self.seen.lock().violations.push(violation);
+    }
+
+    pub(super) fn expect_damaged_log(&self, node: NodeId) {
+        self.seen.lock().damaged_logs.insert(node);
+    }
+
+    /// No crash may look like damage. Otherwise the repairs would hide a missing sync.
+    pub(super) fn see_damaged_log(&self, node: NodeId) {
+        let is_expected = self.seen.lock().damaged_logs.contains(&node);
+        if !is_expected {
+            let what = format!("node {node} finds damage in its log, and its disk is sound");
+            self.report("sound logs", what);
+        }
     }
 
     /// How many steps there were, and a checksum over all of them in their order.

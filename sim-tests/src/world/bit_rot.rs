@@ -47,7 +47,8 @@ impl BitRot {
             && path.iter().any(|part| part == "letters" || part == "segments")
             && rng.percent(READS_PERCENT)
         {
-            self.bad.entry(path.to_owned()).or_default().insert(rng.range(range.clone()));
+            let at = rng.range(range.clone());
+            self.spoil(path, at);
         }
         for at in self.bad.get(path).into_iter().flat_map(|bad| bad.range(range.clone())) {
             if at.is_multiple_of(EIO_EVERY) {
@@ -56,6 +57,10 @@ impl BitRot {
             buf[(at - offset) as usize] ^= 1 << (at % 8);
         }
         Ok(())
+    }
+
+    pub(super) fn spoil(&mut self, path: &Path, at: u64) {
+        self.bad.entry(path.to_owned()).or_default().insert(at);
     }
 
     pub(super) fn written(&mut self, path: &Path, range: Range<u64>) {

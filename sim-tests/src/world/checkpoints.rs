@@ -10,7 +10,7 @@ use turmoil::fs::shim::std::fs::{self, OpenOptions};
 use crate::rng::Rng;
 
 /// The files of a group that count, in order.
-fn files(directory: &Path, group: GroupId) -> io::Result<Vec<PathBuf>> {
+pub(super) fn files(directory: &Path, group: GroupId) -> io::Result<Vec<PathBuf>> {
     let prefix = format!("{}-", group.0);
     let mut files: Vec<PathBuf> = match fs::read_dir(directory) {
         Ok(entries) => entries.map(|entry| entry.map(|e| e.path())).collect::<io::Result<_>>()?,

@@ -11,12 +11,15 @@ use raft::probe::Probe;
 use raft::types::Millis;
 use tokio::time::Instant;
 
+mod absent;
 mod bit_rot;
 mod bucket;
 mod checkpoints;
 mod dials;
 mod disk;
 mod host;
+mod latent;
+mod log;
 pub(crate) mod names;
 mod net;
 mod pages;
@@ -26,11 +29,13 @@ mod store;
 mod tiering;
 mod workers;
 
+pub(crate) use absent::{AbsentFile, FileKind, put_back, take_away};
 pub(crate) use bit_rot::without_bit_rot;
 pub(crate) use bucket::Bucket;
 pub(crate) use checkpoints::{lose_checkpoint, spoil_checkpoint};
 pub(crate) use dials::{Dials, Ending};
 pub(crate) use disk::{damage, wipe};
+pub(crate) use latent::Share;
 
 use crate::rng::Rng;
 use disk::SimDisk;

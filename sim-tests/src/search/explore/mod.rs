@@ -29,6 +29,8 @@ pub struct Exploration {
     pub workload: Option<String>,
     /// Whether all seeds run with encryption at rest.
     pub encryption: bool,
+    /// Whether all seeds damage the files of all nodes.
+    pub damage: bool,
 }
 
 /// Plays the seeds. Violations are printed as they are found.
@@ -38,9 +40,11 @@ pub fn explore(what: &Exploration) -> anyhow::Result<Summary> {
     summary.recovery = what.recovery;
     summary.workload.clone_from(&what.workload);
     summary.encryption = what.encryption;
+    summary.damage = what.damage;
     let progress = Progress::new(what.seeds.end.saturating_sub(what.seeds.start));
     let in_time = |_: &u64| what.limit.is_none_or(|limit| began.elapsed() < limit);
     let scenarios = what.seeds.clone().take_while(in_time).map(Scenario::draw);
+    let scenarios = scenarios.map(|one| one.with_damage_if(what.damage));
     let scenarios = scenarios.map(|one| if what.recovery { one.with_recovery() } else { one });
     let scenarios = scenarios.map(|one| one.with_encryption_if(what.encryption));
     let scenarios = scenarios.map(|one| match &what.workload {

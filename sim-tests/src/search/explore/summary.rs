@@ -27,6 +27,8 @@ pub struct Summary {
     pub workload: Option<String>,
     /// Whether all seeds run with encryption at rest.
     pub encryption: bool,
+    /// Whether all seeds damage the files of all nodes.
+    pub damage: bool,
     /// By rule: the seeds of the runs that broke it.
     pub broken: BTreeMap<String, BTreeSet<u64>>,
 }
@@ -86,8 +88,9 @@ impl fmt::Display for Summary {
         for seed in self.seeds() {
             let recovery = if self.recovery { " --recovery" } else { "" };
             let encryption = if self.encryption { " --encryption" } else { "" };
+            let damage = if self.damage { " --damage" } else { "" };
             let mut repeat =
-                format!("cargo run --profile sim -p sim-tests --{recovery}{encryption}");
+                format!("cargo run --profile sim -p sim-tests --{recovery}{encryption}{damage}");
             repeat.extend(self.workload.iter().map(|name| format!(" --workload {name}")));
             write!(f, "\n    {repeat} --seed {seed}")?;
             let case = format!("sim-tests/regressions/seed-{seed}.toml");
