@@ -16,6 +16,7 @@ mod cloudwatch_queries;
 mod commands;
 mod console;
 mod custom_metrics;
+mod damage;
 mod dev;
 mod documents;
 mod events;
