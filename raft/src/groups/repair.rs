@@ -75,7 +75,8 @@ impl Groups {
                     if new.is_some() {
                         let Location { group, file, at } = location;
                         tracing::error!(%group, file, at, %error,
-                            "cannot repair a damaged payload file; retrying");
+                            "cannot repair a damaged payload file; retrying. If no good copy is \
+                             left, run `millrace cluster accept-loss {group}`");
                     }
                     retry_at.get_or_insert(Instant::now() + RETRY_PAUSE);
                     RepairState::Failed
@@ -133,7 +134,7 @@ impl Groups {
         Ok(RepairState::Readable)
     }
 
-    async fn diagnose(&self, location: Location) -> Attempt<Diagnosis> {
+    pub(super) async fn diagnose(&self, location: Location) -> Attempt<Diagnosis> {
         let (id, store) = (location.group, &self.deps.checkpointer);
         // Such a replica is repaired when it opens.
         if self.quarantine_of(id).is_some() {

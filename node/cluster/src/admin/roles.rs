@@ -64,6 +64,7 @@ roles! {
     check_object(CheckObjectRequest) -> CheckObjectReply: Operate;
     upgrade(UpgradeRequest) -> Done: Operate;
     unsafe_recover(UnsafeRecoverRequest) -> Done: Operate;
+    accept_loss(AcceptLossRequest) -> LostPayloads: Operate;
 }
 
 /// A node forwards only the catalog's transfer, to the catalog's leader.
