@@ -132,11 +132,7 @@ impl Groups {
         let Some(contents) = contents else {
             return Ok(Vec::new());
         };
-        let search = move || {
-            let chunks = (0..contents.chunk_count()).filter_map(|chunk| contents.payloads(chunk));
-            chunks.flatten().filter(|(_, stored)| stored.record().is_err()).collect::<Vec<_>>()
-        };
-        Ok(self.deps.env.io.run(search).await?)
+        Ok(self.deps.env.io.run(move || contents.unreadable()).await?)
     }
 }
 

@@ -59,6 +59,11 @@ pub(in crate::group) async fn accept_losses(
     let (gap, damaged) = (gap(log.wal(), replica.as_ref()), log.wal().damaged());
     lost.extend((!gap.is_empty()).then(|| Loss::Checkpoint(gap.clone())));
     lost.extend(Loss::runs(&damaged, Loss::Entries));
+    // The new epoch discards the other replicas, so this is the last chance to get their copies.
+    let applied = replica.as_ref().and_then(|replica| replica.view(|state| state.applied));
+    if let Some(applied) = applied.filter(|_| !lost.is_empty()) {
+        lost.extend(opening.patch_payloads(epoch::of_term(*applied.leader_id), &mut others).await?);
+    }
     if !gap.is_empty() || !damaged.is_empty() {
         opening.apply_the_rest(log, replica, epoch).await?;
     }

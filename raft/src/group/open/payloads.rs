@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use super::{Closed, OpenError, Opening};
 use crate::group::peer_logs::{Others, WANTED_MAX};
 use crate::group::{Loss, epoch, wire};
-use crate::machine::{MachineKind, MessageRow};
-use crate::store::{BlobStore, Restoring, StoreError};
+use crate::machine::{MachineKind, MessageRow, Stored};
+use crate::store::{BlobStore, Location, Restoring, StoreError};
 use crate::types::Millis;
 
 /// The blocks of a run that are in memory at a time.
@@ -66,6 +66,52 @@ impl Opening<'_> {
             tracing::warn!(group = %id, "restored lost payloads from the other replicas");
         }
         Ok(Loss::runs(&lost, Loss::Payloads).collect())
+    }
+
+    /// Reads all payloads of a checkpoint of `epoch`, and patches the damaged ones. Returns those
+    /// that have no copy, and get a placeholder. A queue's are given up once it is open.
+    pub(super) async fn patch_payloads(
+        &self,
+        epoch: u64,
+        others: &mut Others<'_>,
+    ) -> Result<Vec<Loss>, OpenError> {
+        let (group, store, mut lost) = (self.id, &self.deps.checkpointer, Vec::new());
+        let files = store.run(group, move |store| store.list_files(group)).await?;
+        for file in files.present {
+            let start = Location { group, file, at: 0 };
+            let contents = store.run(group, move |store| store.contents_to_repair(start)).await?;
+            let search = move || contents.map(|it| it.unreadable()).unwrap_or_default();
+            for (number, stored) in self.deps.env.io.run(search).await? {
+                let copy = self.good_copy(number, &stored, epoch, others).await;
+                let is_lost = copy.is_none();
+                if is_lost && self.kind == MachineKind::Queue {
+                    continue;
+                }
+                let record = copy.unwrap_or_else(|| stored.placeholder());
+                let location = Location { at: stored.range().start, ..start };
+                match store.run(group, move |store| store.patch(location, &record)).await {
+                    Err(StoreError::Full(_)) => return Err(OpenError::NoState(group)),
+                    is_patched => lost.extend((is_patched? && is_lost).then_some(number)),
+                }
+            }
+        }
+        Ok(Loss::runs(&lost, Loss::Payloads).collect())
+    }
+
+    async fn good_copy(
+        &self,
+        number: u64,
+        damaged: &Stored,
+        epoch: u64,
+        others: &mut Others<'_>,
+    ) -> Option<Vec<u8>> {
+        for node in self.replicas.iter().filter(|node| **node != self.deps.peers.me()) {
+            let records = others.payloads(*node, &[number], epoch).await.unwrap_or_default();
+            if let Some(record) = records.first().filter(|record| damaged.matches(record)) {
+                return Some(record.to_vec());
+            }
+        }
+        None
     }
 
     async fn fetch_payloads(

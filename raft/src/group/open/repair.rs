@@ -20,6 +20,7 @@ use crate::group::replica::Replica;
 use crate::group::snapshot::Wanted;
 use crate::group::types::{LeaderId, LogId, Vote};
 use crate::group::{Damage, Loss, epoch, wire};
+use crate::machine::MachineKind;
 use crate::planted::{Bug, planted};
 use crate::store::StoreError;
 use crate::types::{GroupId, LogIndex, NodeId};
@@ -37,6 +38,15 @@ impl Opening<'_> {
     pub(super) async fn make_whole(&self, log: &mut LogStore) -> Result<Whole, OpenError> {
         let mut others = Others::new(self.deps, self.id);
         let (mut replica, mut lost) = self.checkpoint(&mut others).await?;
+        // A shard's blocks may be the bytes of covered entries, so it tries to repair those, too.
+        let covered = applied_count(replica.as_ref());
+        if self.kind == MachineKind::Shard
+            && log.wal().damaged().first().is_some_and(|first| *first < covered)
+        {
+            for node in self.replicas {
+                self.copy_entries(log.wal(), *node, &mut others).await?;
+            }
+        }
         purge_covered(log, replica.as_ref()).await?;
         if !log.wal().damaged().is_empty() {
             self.repair_entries(log, replica.as_ref(), &mut others).await?;

@@ -148,6 +148,12 @@ impl FileContents {
             .collect()
     }
 
+    /// Reads all live payloads that have a list, and returns the damaged ones.
+    pub(crate) fn unreadable(&self) -> Placed {
+        let chunks = (0..self.chunk_count()).filter_map(|chunk| self.payloads(chunk));
+        chunks.flatten().filter(|(_, stored)| stored.record().is_err()).collect()
+    }
+
     /// Finds out what begins at an offset, and whether it is damaged.
     pub(crate) fn diagnose(mut self, at: u64) -> Diagnosis {
         let file = &*self.file;
