@@ -75,6 +75,14 @@ def log_contents(items, data, start):
     return found | {item for item in items.of(CATALOG) if item.number >= first}
 
 
+def chunks(items, data, start):
+    """A chunk of messages is lost with the list at its end. It ends with the message that fills 4 MiB."""
+    messages = sorted(items.within(data))
+    length = -(-(4 << 20) // messages[0].size)
+    intact = len(messages) - len(items.within(data, start))
+    return set(messages[intact // length * length :])
+
+
 def checkpointed(group):
     return lambda items, data, start: set(items.of(group)) - items.only_in_log
 
@@ -97,7 +105,7 @@ KINDS = [
     Kind("queue checkpoint", matching(f"checkpoints/{GROUP_IDS[QUEUE]}-*.rows"), checkpointed(QUEUE)),
     Kind("shard checkpoint", matching(f"checkpoints/{GROUP_IDS[STREAM]}-*.rows"), checkpointed(STREAM)),
     Kind("catalog checkpoint", matching(f"checkpoints/{GROUP_IDS[CATALOG]}-*.rows"), everything),
-    Kind("queue payloads", matching(f"letters/{GROUP_IDS[QUEUE]}/*"), contents),
+    Kind("queue payloads", matching(f"letters/{GROUP_IDS[QUEUE]}/*"), chunks),
     Kind("shard payloads", matching(f"letters/{GROUP_IDS[STREAM]}/*"), checkpointed(STREAM)),
     Kind("patch", matching("letters/*/patches/*"), nothing),
     Kind("linked segment", linked(1), contents),
