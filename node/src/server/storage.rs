@@ -35,8 +35,8 @@ pub(super) struct Storage {
     #[arg(long, env = "MILLRACE_SCRUB_PAUSE_SECONDS", value_name = "SECONDS")]
     #[arg(default_value_t = ScrubOptions::default().pause.as_secs())]
     scrub_pause_seconds: u64,
-    /// If the log is damaged beyond repair, give up the damaged part and start. What only that part
-    /// had is lost. Without such damage, the flag has no effect.
+    /// If the log is damaged beyond repair, start without it from there on, or without all of it.
+    /// Its files are kept as `wal/*.damaged`. Without such damage, the flag has no effect.
     #[arg(long, env = "MILLRACE_DISCARD_DAMAGED_LOG")]
     discard_damaged_log: bool,
     /// Bandwidth limit for sending snapshots, in bytes per second; 0 means unlimited.

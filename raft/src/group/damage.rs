@@ -54,7 +54,7 @@ impl fmt::Display for Loss {
             Loss::Entries(numbers) => ("log entries", numbers),
             Loss::Payloads(numbers) => ("payloads", numbers),
             Loss::Checkpoint(numbers) => ("the checkpoint of log entries", numbers),
-            Loss::End => return f.write_str("perhaps the last second of its log"),
+            Loss::End => return f.write_str("perhaps the end of its log"),
         };
         write!(f, "{what} {} to {}", numbers.start, numbers.end.saturating_sub(1))
     }
@@ -96,7 +96,9 @@ impl Doubts {
     }
 
     pub(crate) fn has(&self, group: GroupId) -> bool {
-        self.wal.is_in_doubt() && self.left.lock().as_ref().is_none_or(|left| left.contains(&group))
+        self.wal.is_in_doubt()
+            && self.left.lock().as_ref().is_none_or(|left| left.contains(&group))
+            && self.wal.find(group).is_none_or(|log| log.is_in_doubt())
     }
 
     /// Only these groups are still in doubt.

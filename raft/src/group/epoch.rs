@@ -176,9 +176,15 @@ pub(crate) async fn begin(
     epoch: u64,
     founders: &BTreeSet<NodeId>,
 ) -> io::Result<()> {
-    if on_disk(deps, id).await?.is_none() && !founders.is_empty() {
+    if on_disk(deps, id).await?.is_none() {
         let mut log = LogStore::new(deps.wal.group(id), deps.env.io.clone());
-        members::begin(&mut log, founders).await?;
+        // A discarded log leaves the checkpoint.
+        let replica = load(deps, id, kind).await.ok().flatten();
+        if let Some(applied) = replica.and_then(|replica| replica.view(|s| s.applied)) {
+            log.purge(applied).await?;
+        } else if !founders.is_empty() {
+            members::begin(&mut log, founders).await?;
+        }
     }
     let Some(had) = on_disk(deps, id).await? else {
         return Err(nothing(id, "no log"));
@@ -192,6 +198,7 @@ pub(crate) async fn begin(
     if of_term(had.last.1) < epoch {
         accept_losses(deps, kind, &mut log, epoch).await.map_err(|error| match error {
             OpenError::NoState(_) => io::ErrorKind::StorageFull.into(),
+            OpenError::Files(error) => error,
             error => io::Error::other(error),
         })?;
         let applied = load(deps, id, kind).await.map_err(io::Error::other)?;
@@ -207,6 +214,8 @@ pub(crate) async fn begin(
         }
         log.blocking_append([first_entry([me].into(), epoch, last + 1)]).await?;
     }
+    // The new epoch skips the numbers that a lost end may have issued.
+    log.wal().end_doubt()?;
     // After the entry: a log without it must not seem to be of the new epoch.
     save_first_vote(&mut log, me, epoch).await?;
     tracing::warn!(group = %id, epoch, from = had.last.0 + 1, "this replica continues as the only member in a new epoch");

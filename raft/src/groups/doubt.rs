@@ -1,7 +1,7 @@
 //! Ends the doubt about a log whose end may be lost, once every replica has checked its part.
 //!
 //! A replica that opens does so by itself (`group/open/repair.rs`). A parked one is compared with
-//! the others here, and is opened only if they are ahead.
+//! the others here, and is opened only if they are ahead, or all in doubt.
 
 use std::time::Duration;
 
@@ -32,10 +32,14 @@ impl Groups {
             }
             tokio::time::sleep(PAUSE).await;
             for id in std::mem::take(&mut groups) {
-                if let Some(replicas) = replicas(id)
-                    && !self.is_certain(id, &replicas).await
-                {
+                let Some(replicas) = replicas(id).filter(|_| self.deps.doubts.has(id)) else {
+                    continue;
+                };
+                if !self.is_certain(id, &replicas).await {
                     groups.push(id);
+                } else if let Some(log) = self.deps.wal.find(id) {
+                    // It may have been removed just now.
+                    let _ = log.end_doubt();
                 }
             }
         }
@@ -50,16 +54,18 @@ impl Groups {
             return false;
         }
         let (mut others, mut ends) = (Others::new(&self.deps, id), Vec::new());
+        let mut has_certain = false;
         for node in [self.me()].iter().chain(replicas) {
             let Some(reply) = others.log(*node, &[]).await else {
                 return false;
             };
+            has_certain |= !reply.is_in_doubt;
             ends.push((reply.term, reply.last.map(|last| (last.term, last.index))));
         }
         let is_behind = ends.iter().any(|(term, last)| *term > ends[0].0 || *last > ends[0].1);
-        if is_behind {
+        if is_behind || !has_certain {
             self.open_soon(id);
         }
-        !is_behind
+        !is_behind && has_certain
     }
 }

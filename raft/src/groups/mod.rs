@@ -68,7 +68,8 @@ pub enum StartError {
     /// The log has lost both copies of what it said.
     #[error(
         "{0}. Put the log's files back if you have them. Otherwise start this node once with \
-         --discard-damaged-log: it gives up the damaged part, and asks the other nodes for it"
+         --discard-damaged-log: it gives up the log from there on, or all of it, and asks the \
+         other nodes for what it had"
     )]
     DamagedLog(WalError),
     /// The checkpoints.

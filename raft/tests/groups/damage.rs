@@ -77,6 +77,16 @@ impl Disks {
         self.dirs[node].path().join(format!("letters/{}/{number}", GROUP.0))
     }
 
+    /// As if a node had crashed before it wrote an outline, and then lost the end of its log.
+    fn cut(&self, node: usize, number: u64) {
+        let (bytes, body) = (fs::read(self.segment(node)).unwrap(), body(number).into_bytes());
+        let at = bytes.windows(body.len()).position(|there| there == body).unwrap();
+        fs::write(self.segment(node), &bytes[..at]).unwrap();
+        for lost in ["wal/00000001.outline", "wal/wal.manifest"] {
+            fs::remove_file(self.dirs[node].path().join(lost)).unwrap();
+        }
+    }
+
     /// Flips a bit of a message in a node's log.
     fn rot(&self, node: usize, number: u64) {
         flip(&self.segment(node), number);
@@ -178,13 +188,7 @@ async fn a_replica_that_lost_an_entry_waits_for_the_node_that_has_it() {
 #[tokio::test(start_paused = true)]
 async fn a_replica_in_doubt_elects_no_shorter_log() {
     let disks = third_lags().await;
-    // As if it had crashed before it could outline message 7, and then lost the end of its file.
-    let bytes = fs::read(disks.segment(1)).unwrap();
-    let at = bytes.windows(12).position(|there| there == body(6).as_bytes()).unwrap();
-    fs::write(disks.segment(1), &bytes[..at]).unwrap();
-    for lost in ["wal/00000001.outline", "wal/wal.manifest"] {
-        fs::remove_file(disks.dirs[1].path().join(lost)).unwrap();
-    }
+    disks.cut(1, 6);
     let (two, three) = (disks.node(1).await, disks.node(2).await);
     introduce(&[&two, &three]);
     assert_eq!(losses(&two).await, [Loss::End]);
@@ -255,4 +259,19 @@ async fn a_payload_file_without_a_copy_costs_only_its_messages() {
     let nodes = disks.start().await;
     assert_eq!(losses(&nodes[0]).await, [Loss::Payloads(3..4)]);
     assert_eq!(go_on_alone(&nodes[0]).await, [1, 2, 4, 5, 6]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn replicas_that_are_all_in_doubt_go_on_only_in_a_new_epoch() {
+    let disks = Disks::filled(false).await;
+    (0..3).for_each(|node| disks.cut(node, 6));
+    let nodes = disks.start().await;
+    for node in &nodes {
+        assert_eq!(losses(node).await, [Loss::End]);
+    }
+    assert_eq!(go_on_alone(&nodes[0]).await, [1, 2, 3, 4, 5]);
+    stop_all(nodes).await;
+    let alone = disks.node(0).await;
+    assert!(alone.groups.wal().is_in_doubt());
+    open(&alone).await.unwrap();
 }

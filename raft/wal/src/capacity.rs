@@ -6,7 +6,7 @@ use rustc_hash::FxHashSet;
 
 use super::directory::Need;
 use super::error::WalError;
-use super::format::{BATCH_HEADER_BYTES, SEGMENT_HEADER_BYTES};
+use super::format::{BATCH_HEADER_BYTES, RecordKind, SEGMENT_HEADER_BYTES};
 use super::shared::{Action, Op};
 use super::writer::{Writer, aligned};
 
@@ -61,6 +61,8 @@ impl Writer {
         for op in std::mem::take(&mut self.waiting) {
             let group = op.group.id;
             let may_go = match &op.action {
+                // It vouches for the entries before it.
+                Action::Mark { kind: RecordKind::Certain, .. } => !passed.contains(&group),
                 Action::Mark { .. } => !cut.contains(&group),
                 Action::Truncate { .. } | Action::Forget { .. } => !passed.contains(&group),
                 Action::Append { .. } | Action::Seal | Action::EndDoubt => false,

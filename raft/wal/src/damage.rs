@@ -32,7 +32,7 @@ impl Wal {
     /// Whether the end of the log may be lost, with votes and entries that nothing here tells of.
     /// It lasts across restarts, until [`Wal::end_doubt`].
     pub fn is_in_doubt(&self) -> bool {
-        self.shared.is_in_doubt.load(Ordering::Acquire)
+        self.shared.doubt.load(Ordering::Acquire) != 0
     }
 
     /// Declares that every group has again what it may have lost. It becomes durable after all that
@@ -42,7 +42,7 @@ impl Wal {
     /// If the log has ended.
     pub fn end_doubt(&self) -> Result<(), WalError> {
         self.shared.push(self.for_no_group(Action::EndDoubt, None))?;
-        self.shared.is_in_doubt.store(false, Ordering::Release);
+        self.shared.doubt.store(0, Ordering::Release);
         self.waker.wake();
         Ok(())
     }
@@ -126,6 +126,26 @@ impl Wal {
 }
 
 impl GroupLog {
+    /// Whether the log is in doubt, and [`GroupLog::end_doubt`] was not called since.
+    pub fn is_in_doubt(&self) -> bool {
+        ![0, self.group.state.lock().certain].contains(&self.shared.doubt.load(Ordering::Acquire))
+    }
+
+    /// Like [`Wal::end_doubt`], for this group alone.
+    ///
+    /// # Errors
+    /// If the log has ended.
+    pub fn end_doubt(&self) -> Result<(), WalError> {
+        if self.is_in_doubt() {
+            let (mut state, index) = (self.lock()?, self.shared.doubt.load(Ordering::Acquire));
+            let (kind, body, dead) = (RecordKind::Certain, Bytes::new(), Vec::new());
+            self.push(&mut state, Action::Mark { kind, index, body, dead }, None)?;
+            state.certain = index;
+            self.waker.wake();
+        }
+        Ok(())
+    }
+
     /// The indexes of the entries that are known to be unreadable, in order.
     pub fn damaged(&self) -> Vec<u64> {
         self.group.state.lock().entries.damaged().collect()

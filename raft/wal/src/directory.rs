@@ -9,7 +9,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use raft_env::{Disk, DiskFile, Env, is_no_space};
+use raft_env::{Disk, DiskFile, Env, Random, is_no_space};
 use raft_types::planted::{Bug, planted};
 
 use super::discovery::{Found, FreeFile};
@@ -43,6 +43,7 @@ pub(super) enum Need {
 /// The directory.
 pub(super) struct Directory {
     disk: Arc<dyn Disk>,
+    random: Arc<dyn Random>,
     pub(super) path: PathBuf,
     log: u64,
     segment_bytes: u64,
@@ -82,7 +83,7 @@ impl Directory {
         let newest = found.segments.last().map_or(0, |segment| segment.sequence());
         let manifest = match Manifest::read(&*disk, path, log)? {
             Some(manifest)
-                if newest + UNOUTLINED_MAX < manifest.prepared() && !manifest.is_in_doubt() =>
+                if newest + UNOUTLINED_MAX < manifest.prepared() && manifest.doubt() == 0 =>
             {
                 return Err(WalError::Missing {
                     directory: path.to_owned(),
@@ -91,11 +92,12 @@ impl Directory {
                 });
             }
             Some(manifest) => manifest,
-            None => Manifest::create(&*disk, path, log, newest, false)?,
+            None => Manifest::create(&*disk, path, log, newest, 0)?,
         };
         let directory = Directory {
             outlines: Arc::new(Outlines::new(disk.clone(), env.cipher.clone(), path)),
             disk,
+            random: env.random.clone(),
             path: path.to_owned(),
             log,
             segment_bytes,
@@ -128,7 +130,19 @@ impl Directory {
         disk.sync_dir(path).map_err(failed)?;
         let log = identify(env, path, &BTreeSet::new())?;
         let prepared = Manifest::read(disk, path, log).ok().flatten().map_or(0, |it| it.prepared());
-        Manifest::create(disk, path, log, newest.max(prepared), true).map(drop)
+        Manifest::create(disk, path, log, newest.max(prepared), new_doubt(&*env.random)).map(drop)
+    }
+
+    /// Durably puts the log in doubt, also for the groups that had ended an earlier one.
+    pub(super) fn begin_doubt(&mut self) -> Result<(), WalError> {
+        self.manifest.set_doubt(new_doubt(&*self.random))
+    }
+
+    /// Keeps a segment under another name as well, if the disk can.
+    pub(super) fn keep_aside(&self, segment: &Segment) {
+        let path = aside(&segment.path);
+        let is_kept = self.disk.link(&segment.path, &path).is_ok();
+        tracing::error!(path = %path.display(), is_kept, "giving up the log behind its damage");
     }
 
     /// The preallocated files.
@@ -277,7 +291,7 @@ impl Directory {
 
     /// Removes an empty segment that has the wrong size.
     pub(crate) fn discard(&mut self, segment: &Segment) -> Result<(), WalError> {
-        self.manifest.prepare(segment.sequence().saturating_sub(1))?;
+        self.manifest.begin(segment.sequence().saturating_sub(1))?;
         self.remove(&segment.path)
     }
 
@@ -383,6 +397,11 @@ fn remove_file(disk: &dyn Disk, path: &Path) -> Result<bool, WalError> {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(false),
         Err(error) => Err(WalError::io("remove", path, error)),
     }
+}
+
+/// A number that no earlier doubt had.
+fn new_doubt(random: &dyn Random) -> u64 {
+    random.next_u64() >> 1 | 1
 }
 
 /// The name of a file that the log no longer reads or removes.

@@ -30,7 +30,7 @@ pub(super) const FORMAT_VERSION: u32 = 1;
 /// The header has a disk block of its own, so that rewriting it can tear nothing else.
 pub(super) const SEGMENT_HEADER_BYTES: u64 = 4096;
 pub(super) const IDENTITY_BYTES: usize = 24;
-pub(super) const MANIFEST_USED: usize = 49;
+pub(super) const MANIFEST_USED: usize = 57;
 pub(super) const BATCH_HEADER_BYTES: usize = 24;
 pub(super) const RECORD_HEADER_BYTES: usize = 25;
 /// Batches start at multiples of this, which makes looking for one cheap.
@@ -63,6 +63,8 @@ pub(super) enum RecordKind {
     Committed = 6,
     /// Batches of a segment, in its outline.
     Outline = 7,
+    /// The doubt whose number is the index has ended for the group.
+    Certain = 8,
 }
 
 impl RecordKind {
@@ -75,6 +77,7 @@ impl RecordKind {
             5 => RecordKind::Forget,
             6 => RecordKind::Committed,
             7 => RecordKind::Outline,
+            8 => RecordKind::Certain,
             _ => return None,
         })
     }
@@ -154,8 +157,10 @@ pub(super) struct ManifestSlot {
     pub(super) prepared: u64,
     /// A batch that is known to be durable.
     pub(super) sealed: u64,
-    /// See [`Wal::is_in_doubt`](super::Wal::is_in_doubt).
-    pub(super) is_in_doubt: bool,
+    /// Numbers the log's current doubt, or is 0. See [`Wal::is_in_doubt`](super::Wal::is_in_doubt).
+    pub(super) doubt: u64,
+    /// Whether the newest segment may have batches.
+    pub(super) is_begun: bool,
 }
 
 impl ManifestSlot {
@@ -167,7 +172,8 @@ impl ManifestSlot {
         bytes[24..32].copy_from_slice(&self.count.to_le_bytes());
         bytes[32..40].copy_from_slice(&self.prepared.to_le_bytes());
         bytes[40..48].copy_from_slice(&self.sealed.to_le_bytes());
-        bytes[48] = self.is_in_doubt.into();
+        bytes[48..56].copy_from_slice(&self.doubt.to_le_bytes());
+        bytes[56] = self.is_begun.into();
         let crc = crc32c::crc32c(&bytes);
         bytes[12..16].copy_from_slice(&crc.to_le_bytes());
         bytes
@@ -180,9 +186,10 @@ impl ManifestSlot {
             count: u64_at(bytes, 24),
             prepared: u64_at(bytes, 32),
             sealed: u64_at(bytes, 40),
-            is_in_doubt: bytes[48] != 0,
+            doubt: u64_at(bytes, 48),
+            is_begun: bytes[56] != 0,
         };
-        if slot.count.max(slot.prepared).max(slot.sealed) > NUMBER_MAX {
+        if slot.count.max(slot.prepared).max(slot.sealed).max(slot.doubt) > NUMBER_MAX {
             return Err(HeaderError::Invalid);
         }
         Ok(slot)

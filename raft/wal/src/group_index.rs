@@ -23,6 +23,8 @@ pub(super) struct GroupIndexState {
     /// The last purged index and the caller's description of it.
     pub(super) purged: Option<(LogIndex, Bytes)>,
     pub(super) committed: Option<Bytes>,
+    /// The last doubt that has ended for this group.
+    pub(super) certain: u64,
     pub(super) hints: Hints,
     pub(super) retention: Retention,
     pub(super) is_forgotten: bool,

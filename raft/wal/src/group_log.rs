@@ -186,7 +186,7 @@ impl GroupLog {
         Ok(())
     }
 
-    fn lock(&self) -> Result<parking_lot::MutexGuard<'_, GroupIndexState>, WalError> {
+    pub(super) fn lock(&self) -> Result<parking_lot::MutexGuard<'_, GroupIndexState>, WalError> {
         let state = self.group.state.lock();
         if state.is_forgotten {
             return Err(WalError::Forgotten(self.group.id));
@@ -194,7 +194,7 @@ impl GroupLog {
         Ok(state)
     }
 
-    fn push(
+    pub(super) fn push(
         &self,
         state: &mut GroupIndexState,
         action: Action,

@@ -16,7 +16,8 @@ use super::format::RecordKind;
 use super::segment::Segment;
 
 /// The kinds of records of which only the latest counts.
-const MARK_KINDS: [RecordKind; 3] = [RecordKind::Vote, RecordKind::Purge, RecordKind::Committed];
+const MARK_KINDS: [RecordKind; 4] =
+    [RecordKind::Vote, RecordKind::Purge, RecordKind::Committed, RecordKind::Certain];
 
 type MarkKey = (GroupId, RecordKind);
 

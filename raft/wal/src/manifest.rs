@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! wal.manifest   two slots of 4,096 bytes, written in turn: magic, format version, CRC,
-//!                the directory's number, count u64, prepared u64, sealed u64, in doubt u8
+//!                the directory's number, count u64, prepared u64, sealed u64, doubt u64, begun u8
 //! ```
 //!
 //! *Prepared* is the newest segment. Without it, a log that lost its newest files would look like a
@@ -77,10 +77,10 @@ impl Manifest {
         directory: &Path,
         log: u64,
         prepared: u64,
-        is_in_doubt: bool,
+        doubt: u64,
     ) -> Result<Manifest, WalError> {
         let (path, new) = (directory.join(NAME), directory.join(NEW_NAME));
-        let slot = ManifestSlot { log, count: 0, prepared, sealed: 0, is_in_doubt };
+        let slot = ManifestSlot { log, count: 0, prepared, sealed: 0, doubt, is_begun: true };
         let file = disk.open(&new, true).map_err(|error| WalError::io("create", &new, error))?;
         let mut manifest = Manifest { path: new.clone(), file, slot };
         for _ in 0..SLOTS {
@@ -104,18 +104,29 @@ impl Manifest {
         self.slot.sealed
     }
 
-    pub(super) fn is_in_doubt(&self) -> bool {
-        self.slot.is_in_doubt
+    /// The number of the current doubt; 0 if there is none.
+    pub(super) fn doubt(&self) -> u64 {
+        self.slot.doubt
     }
 
-    /// Durably sets whether the log is in doubt. Both slots say so, in case one is damaged later.
-    pub(super) fn set_doubt(&mut self, is_in_doubt: bool) -> Result<(), WalError> {
-        (0..SLOTS).try_for_each(|_| self.write(ManifestSlot { is_in_doubt, ..self.slot }))
+    /// Durably sets that number. Both slots get it, in case one is damaged later.
+    pub(super) fn set_doubt(&mut self, doubt: u64) -> Result<(), WalError> {
+        (0..SLOTS).try_for_each(|_| self.write(ManifestSlot { doubt, ..self.slot }))
     }
 
-    /// Notes that segment `prepared` is the newest; durable when it returns.
+    /// The newest segment that may have batches.
+    pub(super) fn begun(&self) -> u64 {
+        self.slot.prepared.saturating_sub((!self.slot.is_begun).into())
+    }
+
+    /// Notes that segment `begun` is the newest, and may have batches; durable when it returns.
+    pub(super) fn begin(&mut self, begun: u64) -> Result<(), WalError> {
+        self.write(ManifestSlot { prepared: begun, is_begun: true, ..self.slot })
+    }
+
+    /// Notes that segment `prepared` is the newest, and has no batch yet; durable when it returns.
     pub(super) fn prepare(&mut self, prepared: u64) -> Result<(), WalError> {
-        self.write(ManifestSlot { prepared, ..self.slot })
+        self.write(ManifestSlot { prepared, is_begun: false, ..self.slot })
     }
 
     /// Notes that batch `sealed` is durable; durable itself when it returns.

@@ -137,6 +137,11 @@ impl OutlineWriter {
         OutlineWriter { written: batches as u64, ..OutlineWriter::default() }
     }
 
+    /// Whether it has durable batches that its file lacks.
+    pub(super) fn has_waiting(&self) -> bool {
+        self.waiting > 0
+    }
+
     /// Adds a record to the current batch.
     pub(super) fn add(&mut self, kind: RecordKind, ids: [u64; 2], at: Location, body: &[u8]) {
         if kind == RecordKind::Committed {

@@ -48,23 +48,8 @@ pub(super) fn replay(
     may_cut: bool,
 ) -> Result<Recovered, WalError> {
     let newest = segments.last().map_or(0, Segment::sequence);
-    let mut is_in_doubt = newest < directory.manifest.prepared();
-    if let [only] = segments.as_slice()
-        && directory.manifest.sealed() == 0
-        && !directory.has_current_size(only)
-        && !is_in_doubt
-        && is_empty(only, cipher)?
-    {
-        directory.discard(only)?;
-        segments = vec![directory.prepare_first(only.sequence())?];
-    }
-    if segments.is_empty() {
-        reject_lost_batches(directory, &End { path: directory.path.clone(), ..End::default() })?;
-        if is_in_doubt {
-            directory.manifest.set_doubt(true)?;
-        }
-        segments.push(directory.prepare_first(directory.manifest.prepared() + 1)?);
-    }
+    let mut is_in_doubt = newest < directory.manifest.begun();
+    ensure_first(directory, &mut segments, cipher, is_in_doubt)?;
     let mut segments = segments.into_iter().map(Arc::new);
     let first = segments.next().expect("one was prepared if there was none");
     let (outlines, live) = (directory.outlines.clone(), Live::new(first.clone()));
@@ -75,18 +60,25 @@ pub(super) fn replay(
     let is_cut_off =
         (lost.is_err() && may_cut) || lost.and_then(|()| end.hides(active, may_cut))?;
     let next_hides = match &next {
-        Some((next, at)) => at.hides(next, may_cut)?,
-        None => false,
+        Some((next, at)) if next.sequence() <= directory.manifest.begun() => {
+            at.hides(next, may_cut)?
+        }
+        _ => false,
     };
     is_in_doubt |= is_cut_off || next_hides;
-    if !is_in_doubt && !directory.manifest.is_in_doubt() {
+    if !is_in_doubt && directory.manifest.doubt() == 0 {
         replay.reject_gaps(&used[0].0)?;
     }
     if is_in_doubt {
         tracing::error!(path = %end.path.display(),
             "the end of the log may be lost; each replica first asks the others what it had");
-        directory.manifest.set_doubt(true)?;
-        directory.manifest.prepare(next.as_ref().map_or(active, |(next, _)| next).sequence())?;
+        directory.begin_doubt()?;
+    }
+    if may_cut && is_cut_off {
+        directory.keep_aside(active);
+    }
+    if let Some((next, _)) = next.as_ref().filter(|_| may_cut && next_hides) {
+        directory.keep_aside(next);
     }
     if is_cut_off {
         // What follows must never pass for the sequel of a new batch.
@@ -98,6 +90,10 @@ pub(super) fn replay(
     }
     let next = next.and_then(|(next, _)| Arc::into_inner(next));
     clean_tail(active, next.as_ref(), end)?;
+    match &next {
+        Some(next) => directory.manifest.prepare(next.sequence())?,
+        None => directory.manifest.begin(active.sequence())?,
+    }
     let (position, next_batch) = (end.position, end.next_batch.unwrap_or(1));
     for (segment, end) in &mut used {
         end.outline.write(&outlines, segment)?;
@@ -108,6 +104,32 @@ pub(super) fn replay(
     let outline = ends.pop().unwrap_or_default().outline;
     let tail = Tail { next, position, next_batch, outline };
     Ok(Recovered { groups: replay.groups, segments, live: replay.live, tail })
+}
+
+/// Prepares a segment if there is none, or only an unused one of another size.
+fn ensure_first(
+    directory: &mut Directory,
+    segments: &mut Vec<Segment>,
+    cipher: &Cipher,
+    is_in_doubt: bool,
+) -> Result<(), WalError> {
+    if let [only] = segments.as_slice()
+        && directory.manifest.sealed() == 0
+        && !directory.has_current_size(only)
+        && !is_in_doubt
+        && is_empty(only, cipher)?
+    {
+        directory.discard(only)?;
+        *segments = vec![directory.prepare_first(only.sequence())?];
+    }
+    if segments.is_empty() {
+        reject_lost_batches(directory, &End { path: directory.path.clone(), ..End::default() })?;
+        if is_in_doubt {
+            directory.begin_doubt()?;
+        }
+        segments.push(directory.prepare_first(directory.manifest.prepared() + 1)?);
+    }
+    Ok(())
 }
 
 fn is_empty(segment: &Segment, cipher: &Cipher) -> Result<bool, WalError> {
@@ -345,6 +367,7 @@ impl Replay<'_> {
             }
             RecordKind::Vote => state.vote = Some(body.clone()),
             RecordKind::Committed => state.committed = Some(body.clone()),
+            RecordKind::Certain => state.certain = *index,
             RecordKind::Forget | RecordKind::Outline => return Ok(()),
         }
         self.live.set_mark(group, *kind, *index, body.clone(), segment.sequence());

@@ -97,7 +97,8 @@ pub(super) struct Shared {
     pub(super) outlines: Arc<Outlines>,
     /// Whether the writer should hand over what it has outlined.
     pub(super) is_outline_due: AtomicBool,
-    pub(super) is_in_doubt: AtomicBool,
+    /// The number of the log's doubt, or 0.
+    pub(super) doubt: AtomicU64,
     /// Whether the queue is waiting for disk space.
     pub(super) is_stalled: AtomicBool,
     /// The free bytes in the active and the prepared segment.
@@ -131,7 +132,7 @@ impl Shared {
             spares: directory.spares().clone(),
             outlines: directory.outlines.clone(),
             is_outline_due: AtomicBool::new(false),
-            is_in_doubt: AtomicBool::new(directory.manifest.is_in_doubt()),
+            doubt: AtomicU64::new(directory.manifest.doubt()),
             is_stalled: AtomicBool::new(false),
             tail_bytes: AtomicU64::new(0),
             queue: Mutex::default(),

@@ -12,6 +12,7 @@ use node_core::routing::router::Router;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, CatalogRejection, RejectionReason};
 use raft::command::cluster::{DrainNode, RecoverGroup, RemoveNode};
 use raft::env::Env;
+use raft::quarantine::Cause;
 use raft::types::GroupId;
 use tonic::{Request, Response, Status};
 
@@ -43,6 +44,10 @@ impl Service {
     pub(super) fn internal(&self) -> Result<InternalClient, Status> {
         let internal = self.peer_handler.internal.read().clone();
         internal.ok_or_else(|| match self.peer_handler.groups.quarantine_of(GroupId::CATALOG) {
+            // Its text names the way out.
+            Some(quarantine) if quarantine.broken.cause == Cause::Damage => {
+                Status::unavailable(quarantine.to_string())
+            }
             Some(quarantine) => Status::unavailable(format!(
                 "{quarantine}; retry it on this node with `millrace cluster retry catalog`"
             )),

@@ -5,7 +5,9 @@
 //! - A damaged entry that the state covers is purged.
 //! - Any other comes from a replica that has it, or a snapshot covers it.
 //! - If no other replica ever had it, it was never committed, and is truncated.
-//! - If the end of the log is in doubt, the others tell the highest term and the last entry.
+//! - If the end of the log is in doubt, the others tell the highest term and the last entry. One of
+//!   them must not be in doubt. Otherwise a loss would pass unnamed, and its numbers would be
+//!   reused.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -69,6 +71,8 @@ impl Opening<'_> {
             purge_covered(log, Some(&*replica.insert(fetched))).await?;
         }
         if !self.deps.doubts.has(self.id) {
+            // A group that is newer than the doubt must not be in it after a restart.
+            log.wal().end_doubt().map_err(io::Error::from)?;
             return Ok(Whole { replica, floor: None });
         }
         match self.clear_doubt(log, replica, &mut others).await? {
@@ -176,7 +180,7 @@ impl Opening<'_> {
     }
 
     /// The other replicas that may have what this one has acknowledged: the voters of its latest
-    /// membership, and the nodes that the catalog names. A sole voter needs nobody.
+    /// membership, and the nodes that the catalog names.
     async fn must_answer(
         &self,
         log: &mut LogStore,
@@ -197,12 +201,11 @@ impl Opening<'_> {
             }
             next = next.max(end + 1);
         }
-        let me = self.deps.peers.me();
         // The catalog's replicas are all addresses that this node has ever heard of.
-        if voters.is_empty() || self.id != GroupId::CATALOG && voters != [me].into() {
+        if voters.is_empty() || self.id != GroupId::CATALOG {
             voters.extend(self.replicas);
         }
-        voters.remove(&me);
+        voters.remove(&self.deps.peers.me());
         Ok(voters)
     }
 
@@ -218,18 +221,21 @@ impl Opening<'_> {
         let mut floor = last.max(applied(replica.as_ref()));
         let mut term = voted.max(floor.map_or(0, |id| *id.leader_id));
         let own = (term > 0).then_some(epoch::of_term(term));
-        let mut has_all = true;
-        for node in self.must_answer(log, replica.as_ref()).await? {
+        let needed = self.must_answer(log, replica.as_ref()).await?;
+        let (mut has_all, mut has_certain) = (true, false);
+        let asked: BTreeSet<NodeId> = needed.iter().chain(self.replicas).copied().collect();
+        for node in asked {
             let is_usable = |term| own.is_none_or(|own| epoch::of_term(term) <= own);
             match others.log(node, &[]).await {
                 Some(reply) if !reply.is_last_damaged && is_usable(reply.term) => {
+                    has_certain |= needed.contains(&node) && !reply.is_in_doubt;
                     term = term.max(reply.term);
                     floor = floor.max(reply.last.map(wire::log_id_from));
                 }
-                _ => has_all = false,
+                _ => has_all &= !needed.contains(&node),
             }
         }
-        if !has_all {
+        if !has_all || !has_certain {
             // A majority without this replica knows all that counts.
             let Some(latest) = self.fetch_from_any(Wanted::Latest, own.unwrap_or(0)).await? else {
                 return Ok(None);

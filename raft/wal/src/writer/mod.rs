@@ -70,6 +70,8 @@ pub(super) struct Writer {
     window: CacheWindow,
     /// Wakes the worker that preallocates spares.
     allocator: Waker,
+    /// The outlines of earlier segments for which the disk had no space.
+    unwritten: Vec<(Arc<Segment>, OutlineWriter)>,
     zeros: Zeros,
     uncached: Uncached,
 }
@@ -96,6 +98,7 @@ impl Writer {
             placed: Vec::new(),
             window,
             allocator,
+            unwritten: Vec::new(),
             zeros: Zeros::default(),
             uncached: Uncached::default(),
         };
@@ -217,7 +220,7 @@ impl Writer {
                 Ok(())
             }
             Action::EndDoubt => self.flush().and_then(|()| match &mut self.directory {
-                Some(directory) => directory.manifest.set_doubt(false),
+                Some(directory) => directory.manifest.set_doubt(0),
                 None => Ok(()),
             }),
         };

@@ -33,6 +33,10 @@ impl Writer {
         if self.directory.is_none() || self.shared.spares.is_disk_full() {
             return Ok(());
         }
+        for (segment, outline) in &mut self.unwritten {
+            outline.write(&self.shared.outlines, segment)?;
+        }
+        self.unwritten.retain(|(_, outline)| outline.has_waiting());
         self.tail.outline.write(&self.shared.outlines, self.live.active())
     }
 
@@ -46,7 +50,12 @@ impl Writer {
             return Err(WalError::io("continue after", path, full));
         };
         self.write_outline()?;
-        self.tail.outline = OutlineWriter::default();
+        let outline =
+            Some(std::mem::take(&mut self.tail.outline)).filter(OutlineWriter::has_waiting);
+        self.unwritten.extend(outline.map(|outline| (self.live.active().clone(), outline)));
+        if let Some(directory) = &mut self.directory {
+            directory.manifest.begin(next.sequence())?;
+        }
         let next = Arc::new(next);
         self.shared.segments.write().insert(next.sequence(), next.clone());
         self.live.advance(next);
@@ -107,6 +116,7 @@ impl Writer {
         };
         while let Some(unneeded) = self.live.take_unneeded() {
             self.shared.segments.write().remove(&unneeded.sequence());
+            self.unwritten.retain(|(segment, _)| !Arc::ptr_eq(segment, &unneeded));
             directory.recycle(&unneeded)?;
             self.shared.first_segment.store(unneeded.sequence() + 1, Ordering::Release);
         }

@@ -142,7 +142,10 @@ fn quarantined_table(replicas: &[pb::QuarantinedReplica]) -> String {
             reason(replica),
         ]);
     }
-    format!("\n{}See `millrace cluster retry --help`.\n", columns(&rows))
+    // The reason of a damaged replica names its own command.
+    let needs_retry = replicas.iter().any(|it| it.cause != raft::quarantine::Cause::Damage.name());
+    let advice = if needs_retry { "See `millrace cluster retry --help`.\n" } else { "" };
+    format!("\n{}{advice}", columns(&rows))
 }
 
 /// The reason for a quarantine, and the log's path if it was evicted.

@@ -76,7 +76,8 @@ async fn without_its_last_file_the_log_is_in_doubt_until_that_is_ended() {
         let wal = open(dir.path());
         assert!(wal.is_in_doubt());
         assert_eq!(repair_every_kind(&wal), lost);
-        vote(&wal.group(TWO), "later");
+        assert_eq!([ONE, TWO].map(|id| wal.group(id).is_in_doubt()), [true, !ends]);
+        wal.group(TWO).end_doubt().unwrap();
         if ends {
             wal.end_doubt().unwrap();
         }
@@ -148,6 +149,7 @@ async fn only_on_request_does_the_log_give_up_what_no_outline_has() {
     flip(&segments(dir.path())[0], ends[1] - 1);
     discarding(dir.path()).close().await.unwrap();
     assert_eq!(entries(&open(dir.path()), 7).len(), 2);
+    assert!(dir.path().join("00000001.wal.damaged").exists());
 
     let dir = tempfile::tempdir().unwrap();
     outlined_segments(dir.path()).await;

@@ -62,7 +62,7 @@ async fn the_newest_segments_are_missed() {
     // The last one is only prepared.
     let damaged = copy(dir.path());
     std::fs::remove_file(segments(damaged.path()).last().unwrap()).unwrap();
-    assert!(open(damaged.path()).is_in_doubt());
+    assert!(!open(damaged.path()).is_in_doubt());
     for left in 0..count - 1 {
         let damaged = copy(dir.path());
         for file in &segments(damaged.path())[left..] {
@@ -91,8 +91,10 @@ async fn a_lost_manifest_is_replaced() {
         wal.close().await.unwrap();
         let damaged = copy(dir.path());
         lose_outlines(damaged.path());
-        std::fs::remove_file(segments(damaged.path()).last().unwrap()).unwrap();
-        assert!(open(damaged.path()).is_in_doubt());
+        for file in &segments(damaged.path())[4..] {
+            std::fs::remove_file(file).unwrap();
+        }
+        assert!(rejected(damaged.path()).is_damage());
     }
 }
 
@@ -149,12 +151,9 @@ async fn a_segment_without_its_beginning_is_no_free_file() {
         let damaged = copy(dir.path());
         let file = segments(damaged.path())[which].clone();
         lose_the_beginning(&file);
-        // The last one may be prepared and not used yet, but nothing tells.
+        // The last one is only prepared.
         let opened = try_open(damaged.path());
-        assert!(
-            opened.map_or(true, |wal| wal.is_in_doubt() && which + 1 == count),
-            "segment {which} of {count}"
-        );
+        assert!(opened.is_err() == (which + 1 < count), "segment {which} of {count}");
     }
     let dir = tempfile::tempdir().unwrap();
     three_batches(dir.path()).await;
