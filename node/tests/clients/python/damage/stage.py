@@ -11,7 +11,7 @@ from damage.nodes import Failed
 RECORD_BYTES, MESSAGE_BYTES = 540_000, 250_000
 # Only a checkpoint with 4 MiB of payloads writes a queue's payload file, or links segments.
 CHECKPOINT_BYTES = 5_200_000
-UNHEALTHY = ("raft_groups_quarantined", "raft_groups_not_open", "raft_groups_leaderless", "payloads_unrepaired")
+UNHEALTHY = ("raft_groups_quarantined", "raft_groups_leaderless", "payloads_unrepaired")
 ACCEPT_LOSS = "millrace cluster accept-loss"
 RECOVER_CATALOG = "millrace cluster unsafe-recover catalog"
 
@@ -29,7 +29,8 @@ def await_beyond(nodes, name, group, before=(0, 0, 0)):
 
 
 def is_replicated(nodes):
-    return all(len(set(indexes(nodes, "last", group))) == 1 for group in GROUPS)
+    ends = (indexes(nodes, "last", group) for group in GROUPS)
+    return all(0 < min(end) == max(end) for end in ends)
 
 
 def await_replicated(nodes):
@@ -97,14 +98,14 @@ def build(nodes):
     return items
 
 
-def check_whole(nodes):
+def check_whole(nodes, *only):
     """Each replica is open and equal to the others, and the scrubber has found nothing that is still damaged."""
     for node in nodes:
         if not node.is_ready() or not node.metric("scrub_passes_total") or node.metric(*UNHEALTHY) != 0:
-            raise Failed(f"node {node.number} is not whole")
+            raise Failed(f"node {node.number} is not whole: { {name: node.metric(name) for name in UNHEALTHY} }")
     if not is_replicated(nodes):
         raise Failed("a replica is missing or behind")
-    is_equal, said = nodes.command("cluster", "verify")
+    is_equal, said = nodes.command("cluster", "verify", *only)
     if not is_equal:
         raise Failed(said)
     return True
@@ -132,7 +133,7 @@ class Operator:
             self.helped.append(catalog)
         # The command lists the damage that is known, and a pass of the scrubber finds all of it.
         elif all(node.metric("scrub_passes_total") for node in nodes) and ACCEPT_LOSS in nodes.command("status")[1]:
-            named = re.findall(rf"{ACCEPT_LOSS} (\d+)", "".join(node.log() for node in nodes))
+            named = re.findall(rf"{ACCEPT_LOSS} g?(\d+)", "".join(node.log() for node in nodes))
             for group in sorted(set(map(int, named)) - set(self.helped)):
                 is_done, said = nodes.command("cluster", "accept-loss", group, "--yes")
                 print("    ", said.strip().replace("\n", "\n     "), flush=True)
@@ -172,7 +173,11 @@ def check_all_is_back(items, may_lose=frozenset()):
         # A write opens its group, and shows that the group goes on.
         for group in GROUPS:
             last[group] = last.get(group) or items.try_write(items.next(group))
-        check_whole(nodes)
+        if GROUP_IDS[CATALOG] in operator.helped:
+            # After a recovery of the catalog, unused queues stay closed until `unsafe-recover all --empty`.
+            check_whole(nodes, QUEUE)
+        else:
+            check_whole(nodes)
         missing = {item for group in GROUPS for item in set(items.of(group)) - items.read(group)}
         if missing - may_lose:
             raise Failed(f"{len(missing - may_lose)} items with a good copy are missing: {sorted(missing - may_lose)}")
