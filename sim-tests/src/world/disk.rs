@@ -92,6 +92,10 @@ impl Disk for SimDisk {
         self.dials.change(false)?;
         fs::remove_file(path)?;
         self.dials.pages.lock().remove(path);
+        for file in self.opened.lock().iter().filter_map(Weak::upgrade) {
+            let mut named = file.named.lock();
+            named.is_removed |= named.path == path;
+        }
         Ok(())
     }
 
@@ -134,13 +138,15 @@ struct SimFile {
 struct Named {
     path: PathBuf,
     file: File,
+    /// A real file can still be synced then. turmoil's cannot.
+    is_removed: bool,
 }
 
 impl Named {
     fn open(path: &Path, create: bool) -> io::Result<Named> {
         let mut options = OpenOptions::new();
         let file = options.read(true).write(true).create(create).open(path)?;
-        Ok(Named { path: path.to_owned(), file })
+        Ok(Named { path: path.to_owned(), file, is_removed: false })
     }
 
     fn is_of_log(&self) -> bool {
@@ -208,6 +214,9 @@ impl DiskFile for SimFile {
     fn sync_data(&self) -> io::Result<()> {
         self.dials.change(false)?;
         let named = self.named.lock();
+        if named.is_removed {
+            return Ok(());
+        }
         let is_last = named.is_of_log() && self.dials.next_sync_fails();
         if named.is_of_log() {
             self.dials.pages.lock().sync(&named.path, is_last);
