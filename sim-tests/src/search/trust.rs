@@ -43,14 +43,14 @@ fn workload(bug: Bug) -> Option<&'static str> {
         Bug::ProducerForgotten => Some("producers"),
         Bug::LeaseCutShort => Some("applications"),
         Bug::FragmentStoredTwice | Bug::PersistedEarly => Some("cameras"),
-        Bug::RepairMisplaced | Bug::AbsenceAsDeletion => Some("cameras"),
+        Bug::RepairMisplaced => Some("cameras"),
         Bug::TieredUnwritten | Bug::LiveObjectDeleted => Some("year"),
         Bug::NoiseUnheard => Some("tenants"),
         Bug::MoveUnclosed => Some("move_tasks"),
         Bug::GrowthUnnoticed => Some("partitions"),
         Bug::GroupScattered => Some("dead_letters"),
         Bug::WakeUnheard => Some("parked"),
-        Bug::LateForgotten | Bug::PublishForgotten => Some("fan_out"),
+        Bug::LateForgotten | Bug::PublishForgotten | Bug::AbsenceAsDeletion => Some("fan_out"),
         Bug::EndUnnoticed | Bug::SubscribedTooEarly | Bug::FilterKept => {
             Some("changing_subscriptions")
         }
