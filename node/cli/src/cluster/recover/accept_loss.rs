@@ -240,7 +240,8 @@ fn plan_recovery(
         version: group.version,
         survivor,
         epoch: epochs.fold(group.epoch, u64::max) + 1,
-        empty: false,
+        // A group that was never used, or has lost all, has no log to go on from.
+        empty: damage.last_index == 0,
     };
     Ok((Remedy::Recover(request), text))
 }

@@ -49,6 +49,8 @@ def payload_directory_absent_once(items, draw):
 def each_node_lacks_another_payload_file(items, draw):
     """A payload file stands for 64 MiB of records, so this scenario has data of its own."""
     items = stage.begin(items.nodes)
+    # A queue has no log before its first message.
+    items.write(QUEUE)
     find = KIND["shard payloads"].find
     while any(len(find(node.data)) < 3 for node in items.nodes):
         assert len(items.written) < 400, "the shard starts no third file"
