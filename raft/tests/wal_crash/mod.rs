@@ -5,6 +5,7 @@
 //! must open, must have all that was acknowledged, and must be what openraft can start on.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 use bytes::Bytes;
 use parking_lot::Mutex;
@@ -31,6 +32,9 @@ use script::{GROUPS, Script, State, id_of, state};
 use crate::wal_crash::support::Dice;
 
 const ROUNDS: usize = 25;
+/// The syncs of a round during which operations arrive. Each operation causes further syncs, so a
+/// round would hardly end without this bound.
+const BUSY_SYNCS: usize = 5;
 /// Of so many crashes, one has openraft started on what is left.
 const STARTS: u64 = 4;
 
@@ -38,10 +42,16 @@ const STARTS: u64 = 4;
 fn play(disk: &CrashDisk, seed: u64) -> Option<Arc<Mutex<Script>>> {
     let process = Process::start(disk).ok()?;
     let script = Arc::new(Mutex::new(Script::new(&process.wal, seed)));
-    let others = script.clone();
+    let (others, syncs) = (script.clone(), Arc::new(AtomicUsize::new(0)));
+    let counted = syncs.clone();
     // Other threads go on while the writer waits for the disk.
-    disk.on_sync(move || others.lock().some_operations(2));
+    disk.on_sync(move || {
+        if counted.fetch_add(1, Ordering::Relaxed) < BUSY_SYNCS {
+            others.lock().some_operations(2);
+        }
+    });
     for _ in 0..ROUNDS {
+        syncs.store(0, Ordering::Relaxed);
         script.lock().some_operations(3);
         process.hand.work();
     }
