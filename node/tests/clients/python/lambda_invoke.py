@@ -52,7 +52,7 @@ class ScriptedRunner:
 
     def __init__(self, family):
         self.id, self.family, self.is_alive = unique("runner"), family, True
-        self.running, self.cancelled = {}, set()
+        self.running, self.cancelled, self.known_to = {}, set(), set()
         for coordinator in range(4):
             threading.Thread(target=self.poll, args=[coordinator], daemon=True).start()
 
@@ -62,6 +62,8 @@ class ScriptedRunner:
             poll = {"runner": self.id, "coordinator": coordinator, "sequence": sequence, "running": running}
             poll |= {"runtimes": [self.family], "missing": {"nodejs": "install Node.js"}, "room": ROOM}
             work = self.send("poll", poll, sequence % 3) or {}
+            if work:
+                self.known_to.add(coordinator)
             for id in work.get("cancel", []):
                 self.cancelled.add(id)
                 self.running.pop(id, None)
@@ -178,6 +180,21 @@ def a_missing_runtime_says_what_to_install():
     assert "install Node.js" in rejected("ResourceConflictException", function.invoke, status=409)
 
 
+def the_exact_version_of_a_runtime_is_preferred():
+    runners = {runtime: ScriptedRunner(runtime) for runtime in ("java17", "java21")}
+    until("both runners", lambda: all(len(one.known_to) == 4 for one in runners.values()))
+    function = Function(admin, "", Runtime="java11")
+    for runtime in ("java11", "java17", "java21"):
+        function.api.update_function_configuration(FunctionName=function.name, Runtime=runtime)
+        call, invocation = start(function), runner.next(function)
+        [chosen] = [one for one in runners.values() if invocation["id"] in one.running]
+        assert runtime in ("java11", chosen.family), (runtime, chosen.family)
+        chosen.end(invocation)
+        call.result()
+    for one in runners.values():
+        one.is_alive = False
+
+
 def a_dead_runner_is_noticed_long_before_the_timeout():
     function, mortal = Function(admin, "", Runtime="provided.al2023", Timeout=900), ScriptedRunner("provided")
     first = start(function)
@@ -260,6 +277,7 @@ checks = [
     bad_requests_and_dry_runs_start_nothing,
     only_the_operator_has_runners_and_functions_get_their_roles,
     a_missing_runtime_says_what_to_install,
+    the_exact_version_of_a_runtime_is_preferred,
     a_url_is_not_trusted_and_belongs_to_the_operator,
 ]
 list(pool.map(lambda check: check(), checks))

@@ -32,6 +32,14 @@ fn runners_start_stop_and_die() {
 }
 
 #[test]
+fn functions_share_runners_fairly() {
+    let mut script = script("function_fairness.py");
+    root::sign_in(&mut script);
+    let cluster = Cluster::start_enforcing(3, &[]);
+    run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
+}
+
+#[test]
 fn dev_runs_functions_but_not_for_web_pages() {
     Load::Heavy.reserve();
     let ports = Ports::reserve().unwrap();
