@@ -256,3 +256,25 @@ impl Sub for Capacity {
         self.zip(other, u32::saturating_sub)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn backlogs_leave_room_for_each_other_and_together_for_calls() {
+        let mut room = Room::new(Capacity { processes: 16, memory_mb: 4096 });
+        let mut fill = |function: &str, is_awaited: bool| {
+            let function = function.to_owned();
+            let demand = Demand { function, memory_mb: 128, is_awaited, ..Demand::default() };
+            let mut started = 0;
+            while room.admits(&demand) {
+                room.occupy(&demand);
+                started += 1;
+            }
+            started
+        };
+        assert_eq!(["a", "b", "c"].map(|backlog| fill(backlog, false)), [13, 1, 0]);
+        assert_eq!(["d", "e", "f"].map(|called| fill(called, true)), [1, 1, 0]);
+    }
+}
