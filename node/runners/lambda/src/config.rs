@@ -8,6 +8,7 @@ use raft::env::Env;
 use rustix::process::geteuid;
 
 use crate::failover::KeySource;
+use crate::sandbox::SandboxMode;
 
 const DEFAULT_PROCESSES: u16 = 32;
 /// The memory that a runner keeps for itself, but at most an eighth of all.
@@ -41,18 +42,24 @@ pub struct Flags {
     /// Time after which an idle process is ended.
     #[arg(long, default_value_t = 300)]
     pub(crate) idle_seconds: u32,
-    /// Time that running invocations get after SIGTERM.
-    #[arg(long, default_value_t = 60)]
+    /// The longest wait for running invocations after SIGTERM. The default fits any function.
+    #[arg(long, default_value_t = 1020)]
     pub(crate) grace_seconds: u16,
     /// The user and group id of function processes [default: 65534 if the runner is root, else the
     /// runner's own].
     #[arg(long, env = "MILLRACE_FUNCTION_UID")]
     function_uid: Option<u32>,
+    /// Whether each process gets its own files and processes. That needs Linux and bubblewrap.
+    #[arg(long, env = "MILLRACE_SANDBOX", default_value = "auto")]
+    pub(crate) sandbox: SandboxMode,
+    /// Comma-separated ids of the accounts whose functions run here [default: all].
+    #[arg(long, env = "MILLRACE_RUNNER_ACCOUNTS", value_delimiter = ',', value_parser = account_id)]
+    pub(crate) accounts: Vec<String>,
 }
 
 impl Flags {
     /// Functions run as the developer, and end with the nodes.
-    pub fn for_dev() -> Flags {
+    pub fn for_dev(sandbox: SandboxMode) -> Flags {
         Flags {
             fallback_endpoints: Vec::new(),
             max_processes: DEFAULT_PROCESSES,
@@ -60,6 +67,8 @@ impl Flags {
             idle_seconds: 300,
             grace_seconds: 0,
             function_uid: Some(geteuid().as_raw()),
+            sandbox,
+            accounts: Vec::new(),
         }
     }
 
@@ -79,4 +88,9 @@ impl Flags {
         anyhow::ensure!(user.is_none() || own.is_root(), "only root can use --function-uid");
         Ok(user)
     }
+}
+
+fn account_id(text: &str) -> Result<String, &'static str> {
+    let is_valid = text.len() == 12 && text.bytes().all(|byte| byte.is_ascii_digit());
+    is_valid.then(|| text.to_owned()).ok_or("an account's id has 12 digits")
 }
