@@ -19,6 +19,7 @@ mod custody;
 pub mod directory;
 pub mod failover;
 mod failure;
+mod frames;
 mod host;
 mod memory;
 mod output;
