@@ -23,6 +23,7 @@ pub struct Room {
     /// The runner's limits.
     pub total: Capacity,
     /// The function that has waited longest for its only process, over all coordinators.
+    /// Only the copy in a poll has it.
     pub next: Option<Demand>,
     used: Capacity,
     reserved: Capacity,
@@ -139,7 +140,7 @@ impl Room {
     pub fn for_coordinator(&self, running: &[Demand], reservations: &[Reservation]) -> Room {
         let own = running.iter().chain(reservations.iter().map(|one| &one.demand));
         let shares = own.map(|demand| (demand.function.clone(), self.share(demand))).collect();
-        let mut room = Room { shares, next: self.next.clone(), ..*self };
+        let mut room = Room { shares, next: None, ..*self };
         running.iter().for_each(|demand| room.release(demand));
         room
     }

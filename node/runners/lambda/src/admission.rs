@@ -41,14 +41,11 @@ impl Admission {
 
     pub(crate) fn admit<'a>(&'a self, coordinator: u32, demand: &'a Demand) -> Option<Slot<'a>> {
         let (mut state, coordinator) = (self.0.lock(), coordinator as usize);
-        state.choose_next();
         if !state.room.admits(demand) {
             return None;
         }
         state.room.occupy(demand);
-        let own = &mut state.coordinators[coordinator];
-        own.running.push(demand.clone());
-        own.next.take_if(|((next, _), _)| next.function == demand.function);
+        state.coordinators[coordinator].running.push(demand.clone());
         Some(Slot { of: self, coordinator, demand })
     }
 
@@ -66,10 +63,11 @@ impl Admission {
 
     /// The room for a coordinator's poll.
     pub(crate) fn room_for(&self, coordinator: u32) -> Room {
-        let mut state = self.0.lock();
-        state.choose_next();
+        let state = self.0.lock();
         let own = &state.coordinators[coordinator as usize];
-        state.room.for_coordinator(&own.running, &own.reservations)
+        let mut room = state.room.for_coordinator(&own.running, &own.reservations);
+        room.next = state.next();
+        room
     }
 
     /// See [`Room::free`].
@@ -79,13 +77,15 @@ impl Admission {
 }
 
 impl State {
-    fn choose_next(&mut self) {
+    /// Only coordinators keep this order. The answer that brings a function's invocation also ends
+    /// its claim, so a check here would reject each function in favour of the one after it.
+    fn next(&self) -> Option<Demand> {
         let claims = self.coordinators.iter().filter_map(|one| one.next.as_ref());
         let current = claims.filter(|(_, arrived)| arrived.elapsed() < CLAIM_LIFETIME);
         let oldest = current.max_by_key(|((_, waited_ms), arrived)| {
             Duration::from_millis(*waited_ms) + arrived.elapsed()
         });
-        self.room.next = oldest.map(|((demand, _), _)| demand.clone());
+        oldest.map(|((demand, _), _)| demand.clone())
     }
 }
 

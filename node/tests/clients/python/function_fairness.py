@@ -170,6 +170,7 @@ def a_reservation_keeps_processes_and_an_absurd_one_starves_nobody(_):
             until("a start or an error", lambda: all(o.running or c.done() for o, c in zip(others, calls)))
             errors = [call.result() for call in calls if call.done()]
             assert all("TooManyRequestsException" in error for error in errors), errors
+            assert len(errors) <= 2, "calls were throttled beside a free process"
             if len(errors) == 2:
                 return True
             # The runners have not heard of all reservations yet.
