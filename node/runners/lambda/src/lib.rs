@@ -15,6 +15,7 @@ mod client;
 mod code;
 mod config;
 pub mod directory;
+pub mod download;
 pub mod failover;
 mod failure;
 mod host;

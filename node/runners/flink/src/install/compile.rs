@@ -6,9 +6,9 @@ use std::process::Command;
 use std::sync::LazyLock;
 
 use anyhow::ensure;
-use ring::digest::{self, SHA256};
+use node_runner::download::{execute, version_of};
 
-use super::{INSTALL_JDK, Runtime, execute, hex, jdk_tool};
+use super::{INSTALL_JDK, Runtime, jdk_tool};
 
 /// Each file's path and text.
 const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/java.rs"));
@@ -18,14 +18,7 @@ const MANIFEST: &str = "Premain-Class: millrace.flink.launch.Agent\n\
                         Can-Retransform-Classes: true\n";
 
 /// Identifies the sources.
-pub(super) static VERSION: LazyLock<String> = LazyLock::new(|| {
-    let mut digest = digest::Context::new(&SHA256);
-    for (path, text) in FILES {
-        digest.update(path.as_bytes());
-        digest.update(text.as_bytes());
-    }
-    hex(&digest.finish().as_ref()[..8])
-});
+pub(super) static VERSION: LazyLock<String> = LazyLock::new(|| version_of(FILES));
 
 pub(super) fn check_compiler() -> anyhow::Result<()> {
     let output = Command::new(jdk_tool("javac")?).arg("-version").output()?;

@@ -1,14 +1,13 @@
 //! Fetches pinned files with pip and curl, which know the machine's mirrors and proxies.
 
 use std::fs::{self, File};
-use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use anyhow::{Context, ensure};
-use ring::digest::{self, SHA256};
+use anyhow::Context;
+use node_runner::download::{check_digest, curl, execute};
 
-use super::{Flags, execute, hex};
+use super::Flags;
 
 /// A file in a registry.
 pub(super) struct Artifact {
@@ -46,20 +45,11 @@ impl Artifact {
                 execute(pip.current_dir(scratch)).context(failed("python3-pip"))?;
             }
             (None, Origin::Maven(directory)) => {
-                let mut curl = Command::new("curl");
-                curl.args(["--fail", "--location", "--progress-bar", "--retry", "3"]);
-                curl.args(["--speed-time", "60", "--output"]).arg(&path);
-                curl.arg(format!("{}/{directory}/{file}", flags.maven_repository));
-                execute(&mut curl).context(failed("curl"))?;
+                let url = format!("{}/{directory}/{file}", flags.maven_repository);
+                curl(&url, &path).context(failed("curl"))?;
             }
         }
-        let (mut content, mut digest) = (File::open(&path)?, digest::Context::new(&SHA256));
-        let mut buffer = vec![0; 1 << 20];
-        while let count @ 1.. = content.read(&mut buffer)? {
-            digest.update(&buffer[..count]);
-        }
-        let found = hex(digest.finish().as_ref());
-        ensure!(found == sha256, "{file} has the SHA-256 {found}, not {sha256}");
+        check_digest(&path, sha256)?;
         Ok(path)
     }
 }

@@ -4,11 +4,11 @@
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
 
-use anyhow::{Context, ensure};
+use anyhow::Context;
 use clap::Args;
 use clap::builder::PossibleValuesParser;
+use node_runner::download::MAVEN_CENTRAL;
 
 mod compile;
 mod download;
@@ -67,7 +67,7 @@ pub struct Flags {
     #[arg(long, value_name = "DIRECTORY")]
     from: Option<PathBuf>,
     /// The URL of a mirror of Maven Central.
-    #[arg(long, value_name = "URL", default_value = "https://repo.maven.apache.org/maven2")]
+    #[arg(long, value_name = "URL", default_value = MAVEN_CENTRAL)]
     maven_repository: String,
 }
 
@@ -208,17 +208,4 @@ fn jdk_tool(name: &str) -> anyhow::Result<PathBuf> {
     let found = directories.iter().map(|bin| bin.join(name)).find(|path| path.is_file());
     let found = found.with_context(|| format!("{name} was not found: {INSTALL_JDK}"))?;
     Ok(std::path::absolute(found)?)
-}
-
-/// Runs a tool, and shows its output.
-fn execute(command: &mut Command) -> anyhow::Result<()> {
-    let status = command.stdin(Stdio::null()).stdout(std::io::stderr()).status();
-    let program = command.get_program().display();
-    let status = status.with_context(|| format!("cannot run {program}"))?;
-    ensure!(status.success(), "{program} failed ({status})");
-    Ok(())
-}
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
