@@ -11,6 +11,7 @@ pub mod errors;
 mod generated;
 mod patterns;
 pub mod runner;
+pub mod runtimes;
 
 pub use generated::*;
 

@@ -32,6 +32,7 @@ pub(crate) async fn create_function(
     ensure!(is_own, "A function cannot be created in another account.");
     ensure!(name.key.name.len() <= 64, "A function's name has at most 64 characters.");
     let config = settings::initial(&input)?;
+    settings::check_runtime(context, name, &config.runtime)?;
     let tags = tags::check(input.tags.unwrap_or_default())?;
     let call = hex::encode(&context.invocation);
     let exists = || conflict(format!("Function already exist: {}", name.key.name));
@@ -118,6 +119,9 @@ pub(crate) async fn update_function_configuration(
     input: UpdateFunctionConfigurationInput,
 ) -> Result<FunctionConfiguration> {
     let name = &unqualified(context, &input.function_name)?;
+    if let Some(runtime) = &input.runtime {
+        settings::check_runtime(context, name, runtime)?;
+    }
     let updated = |old: &Function| settings::updated(old.latest.config.clone(), input.clone());
     if input.role.is_some() || input.dead_letter_config.is_some() {
         let before = current(context, name).await?;

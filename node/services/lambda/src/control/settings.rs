@@ -11,7 +11,7 @@ use crate::function::{Configuration, FunctionName, Vpc};
 use crate::{Context, PRINCIPAL};
 
 const ENVIRONMENT_BYTES_MAX: usize = 4 << 10;
-/// A URL may serve a language that no runner has.
+/// A URL may serve a language that no runner has. See [`check_runtime`].
 const LANGUAGES: [&str; 7] = ["python", "provided", "nodejs", "java", "dotnet", "ruby", "go"];
 const RESERVED_VARIABLES: &str = "_HANDLER _X_AMZN_TRACE_ID AWS_ACCESS_KEY AWS_ACCESS_KEY_ID \
     AWS_DEFAULT_REGION AWS_EXECUTION_ENV AWS_LAMBDA_FUNCTION_MEMORY_SIZE AWS_LAMBDA_FUNCTION_NAME \
@@ -143,6 +143,22 @@ fn check_values(config: &Configuration) -> Result<()> {
     ensure!(
         json!(environment).to_string().len() <= ENVIRONMENT_BYTES_MAX,
         "The environment variables exceed the limit of 4 KB."
+    );
+    Ok(())
+}
+
+/// Rejects a runtime that no runner can ever serve, unless a URL runs the function.
+pub(super) fn check_runtime(
+    context: &Context<'_>,
+    name: &FunctionName,
+    runtime: &str,
+) -> Result<()> {
+    ensure!(
+        runtimes::version(runtime).is_some()
+            || runtimes::PROVIDED.contains(&runtime)
+            || context.service.invoker.has_url(name),
+        "The runtime {runtime} is not supported. Use python3.N, nodejsN.x or javaN, or \
+         provided.al2023 with a bootstrap of your own."
     );
     Ok(())
 }

@@ -124,6 +124,11 @@ impl Invoker {
         self.bare_url(function).is_some()
     }
 
+    /// Whether `--lambda-endpoint` runs a function, so that it needs no runner.
+    pub(crate) fn has_url(&self, function: &FunctionName) -> bool {
+        self.0.urls.find(function).is_some()
+    }
+
     fn bare_url(&self, function: &FunctionName) -> Option<String> {
         let url = self.0.urls.find(function)?;
         self.0.backend.catalog.read(|c| c.resource(&function.key).is_none()).then_some(url)
