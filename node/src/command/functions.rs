@@ -11,6 +11,11 @@ pub enum Command {
     /// The commands that call the API.
     #[command(flatten)]
     Client(node_cli::function::Function),
+    /// Install what Python, Node.js and Java need to run functions on this machine.
+    ///
+    /// Downloads pinned runtime clients and SDKs for each interpreter on the PATH, with pip, npm
+    /// and curl. They go to MILLRACE_RUNTIMES_HOME, by default ~/.cache/millrace/runtimes.
+    Install(node_runner::InstallFlags),
     /// Run the cluster's functions as processes on this machine.
     ///
     /// Needs credentials of the operator's account. Functions are not sandboxed, so use a machine
@@ -25,6 +30,7 @@ pub enum Command {
 pub async fn run(Flags { shared, command }: Flags<Command>, env: Env) -> anyhow::Result<()> {
     match command {
         Command::Client(command) => command.run(&env, &shared).await,
+        Command::Install(flags) => node_runner::install(&flags).await,
         Command::Run(flags) => {
             let config = node_runner::Config { flags, target: shared.target, key: None };
             node_runner::run(config, env, stop_on_signal()?).await

@@ -16,6 +16,7 @@ mod code;
 mod config;
 pub mod directory;
 pub mod download;
+mod endpoint;
 pub mod failover;
 mod failure;
 mod host;
@@ -30,6 +31,7 @@ mod system_log;
 mod unzip;
 
 pub use config::{Config, Flags};
+pub use runtimes::install::{InstallFlags, install};
 
 /// Runs functions until `stop`, and then until their invocations end or the grace period does.
 ///

@@ -15,11 +15,13 @@ use tokio::time::{Instant, sleep_until};
 
 use crate::client::Client;
 use crate::directory::Directory;
+use crate::endpoint::{self, Relay};
 use crate::failure::Failure;
 use crate::host::Host;
 use crate::memory::largest_resident_bytes;
 use crate::output::Output;
 use crate::runtime_api::{self, Call, Reply, RuntimeApi};
+use crate::runtimes::Places;
 use crate::system_log::{SystemLog, Usage};
 
 /// AWS gives a start this long, and then tries again within the function's timeout.
@@ -36,6 +38,7 @@ pub(crate) struct Process {
     child: Child,
     _group: ProcessGroup,
     api: RuntimeApi,
+    _relay: Relay,
     output: Output,
     _directories: (Arc<Directory>, Directory),
     host: Arc<Host>,
@@ -90,17 +93,15 @@ impl Process {
             // Only the pipe's owner can open /dev/stdout.
             std::os::unix::fs::fchown(&writer, host.user, None)?;
         }
-        let ca_bundle = host.config.target.ca_bundle.iter().flat_map(std::path::absolute);
-        let mut command = host.runtimes.command(&function, &code.0)?;
-        command
-            .envs([("HOME", &home.0), ("TMPDIR", &home.0)])
-            .env("AWS_ENDPOINT_URL", endpoint.to_string().trim_end_matches('/'))
-            .envs(
-                ca_bundle.flat_map(|file| {
-                    [("AWS_CA_BUNDLE", file.clone()), ("NODE_EXTRA_CA_CERTS", file)]
-                }),
-            );
-        set_variables(&mut command, &function, &code.0);
+        let places = Places { task: &code.0, layers: None, tmp: &home.0, task_on_host: &code.0 };
+        let mut launch = host.runtimes.launch(&function, &places)?;
+        let relay = endpoint::connect(&host, &endpoint, &function.runtime, &mut launch)?;
+        let mut command = Command::new(&launch.program);
+        command.args(&launch.arguments).env_clear().envs(&launch.variables);
+        command.current_dir(&code.0).stdin(std::process::Stdio::null()).kill_on_drop(true);
+        if let Some(user) = host.user {
+            command.uid(user).gid(user);
+        }
         command
             .env("AWS_LAMBDA_RUNTIME_API", api.address.to_string())
             .env("AWS_LAMBDA_LOG_STREAM_NAME", &logs.stream)
@@ -111,6 +112,7 @@ impl Process {
             child: command.spawn().map_err(|error| start_failure(&command, &error))?,
             _group: group,
             api,
+            _relay: relay,
             output: Output::start(client, reader, logs)?,
             _directories: (code, home),
             host,
@@ -248,34 +250,6 @@ impl Process {
             return Err(Failure::Function("Runtime.OutOfMemory", message.to_owned()));
         }
         self.output.check_limit()
-    }
-}
-
-/// Sets AWS's defaults, then the function's own variables, and then the reserved ones.
-fn set_variables(command: &mut Command, function: &Environment, root: &Path) {
-    command
-        .envs([("LANG", "C.UTF-8"), ("TZ", ":UTC")])
-        .env("LD_LIBRARY_PATH", format!("{0}:{0}/lib", root.display()))
-        .envs(&function.variables)
-        .env("LAMBDA_TASK_ROOT", root)
-        .env("AWS_LAMBDA_INITIALIZATION_TYPE", "on-demand")
-        .envs([
-            ("_HANDLER", &function.handler),
-            ("AWS_REGION", &function.region),
-            ("AWS_DEFAULT_REGION", &function.region),
-            ("AWS_EXECUTION_ENV", &format!("AWS_Lambda_{}", function.runtime)),
-            ("AWS_LAMBDA_FUNCTION_NAME", &function.name),
-            ("AWS_LAMBDA_FUNCTION_VERSION", &function.version),
-            ("AWS_LAMBDA_FUNCTION_MEMORY_SIZE", &function.memory_mb.to_string()),
-            ("AWS_LAMBDA_LOG_GROUP_NAME", &function.log_group),
-            ("AWS_ACCESS_KEY_ID", &function.credentials.access_key_id),
-            ("AWS_SECRET_ACCESS_KEY", &function.credentials.secret),
-            ("AWS_SESSION_TOKEN", &function.credentials.token),
-        ]);
-    if let Some(levels) = &function.json_logs {
-        command
-            .env("AWS_LAMBDA_LOG_FORMAT", "JSON")
-            .env("AWS_LAMBDA_LOG_LEVEL", &levels.application);
     }
 }
 

@@ -34,7 +34,7 @@ def a_missing_client_can_be_installed_later(cluster):
         python.write_text(f'#!/bin/sh\nexec {sys.executable} -S "$@"')
         python.chmod(0o755)
         with Runner(admin, PATH=f"{directory}:/usr/bin:/bin") as runner:
-            until("advice", lambda: "pip install awslambdaric" in function.attempt("1"))
+            until("advice", lambda: "millrace functions install python" in function.attempt("1"))
             python.write_text(f'#!/bin/sh\nexec {sys.executable} "$@"')
             until("a result", lambda: function.attempt("1") == 1)
             stop(runner)

@@ -110,6 +110,7 @@ class Runner:
             # The interpreter may be in a home directory, which other users cannot read.
             "MILLRACE_FUNCTION_UID": str(os.getuid()),
             "PATH": f"{os.path.dirname(sys.executable)}:/usr/bin:/bin",
+            "MILLRACE_RUNTIMES_HOME": "/absent",
             "TMPDIR": self.directory.name,
             **variables,
         }

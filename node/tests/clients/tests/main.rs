@@ -38,6 +38,7 @@ mod lambda_control;
 mod lambda_invoke;
 mod lambda_mappings;
 mod lambda_queues;
+mod lambda_runtimes;
 mod lambda_streams;
 mod lambda_triggers;
 mod lost_payloads;

@@ -1,116 +1,112 @@
-//! Finds interpreters and AWS's runtime clients, and builds the command of a function's process.
+//! The runtimes that this machine can run: an interpreter on the `PATH`, with its installed files.
 
 use std::collections::BTreeMap;
-use std::env::{split_paths, var_os};
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
-use std::sync::OnceLock;
-use std::time::Duration;
+use std::sync::Arc;
+use std::time::{Duration, SystemTime};
 
-use api_lambda::runner::{Environment, family};
-use raft::env::Backoff;
-use tokio::process::Command;
-use tokio::time::{sleep, timeout};
+use api_lambda::runner::family;
+use api_lambda::runtimes::{PROVIDED, version};
+use futures::future::join_all;
+use parking_lot::Mutex;
+use tokio::time::sleep;
 
-use crate::failure::Failure;
+pub(crate) mod install;
+mod interpreter;
+mod language;
+mod launch;
 
-const SEARCHES: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(8));
-const PROBE_TIMEOUT: Duration = Duration::from_secs(30);
-/// Prints the real interpreter, because `python3` may be a version manager's slow wrapper.
-const PYTHON_PROBE: &str = "import sys, awslambdaric; print(sys.executable)";
-const INSTALL_PYTHON: &str =
-    "put Python 3 on the runner's PATH, and run `python3 -m pip install awslambdaric boto3`";
-const INSTALL_NODE: &str =
-    "put Node.js on the runner's PATH, and run `npm install --global aws-lambda-ric`";
+use interpreter::{Interpreter, candidates, clean_command};
+use language::{LANGUAGES, Language};
+pub(crate) use launch::{Launch, Places};
 
-#[derive(Default)]
+const SEARCH_INTERVAL: Duration = Duration::from_secs(2);
+
 pub(crate) struct Runtimes {
     user: Option<u32>,
-    python: OnceLock<PathBuf>,
-    node: OnceLock<PathBuf>,
+    /// The directory of `millrace functions install`.
+    home: PathBuf,
+    usable: Mutex<Arc<Vec<Interpreter>>>,
+    /// The files that the last complete search depended on, with their times of modification.
+    searched: Mutex<Vec<(PathBuf, Option<SystemTime>)>>,
 }
 
 impl Runtimes {
     pub(crate) async fn find(user: Option<u32>) -> Runtimes {
-        let runtimes = Runtimes { user, ..Runtimes::default() };
+        let (usable, searched) = Default::default();
+        let runtimes = Runtimes { user, home: language::home(), usable, searched };
         runtimes.search().await;
         runtimes
     }
 
     /// Notices runtimes that are installed later.
     pub(crate) async fn keep_searching(&self) {
-        for earlier in 0.. {
-            sleep(SEARCHES.pause(earlier)).await;
+        loop {
+            sleep(SEARCH_INTERVAL).await;
             self.search().await;
         }
     }
 
+    /// Starts the interpreters only if one of them, or the installation, has changed.
     async fn search(&self) {
-        if let Some(client) = on_path("node").and(on_path("aws-lambda-ric")) {
-            self.node.get_or_init(|| client);
-        }
-        if self.python.get().is_some() {
+        let mut programs = candidates();
+        // Only Python can have a runtime client without our installation.
+        programs.retain(|(language, _)| {
+            *language == Language::Python || language.directory(&self.home, 0).exists()
+        });
+        let paths = programs.iter().map(|(_, path)| path).chain([&self.home]);
+        let modified = |path: &Path| path.metadata().and_then(|file| file.modified()).ok();
+        let files = Vec::from_iter(paths.map(|path| (path.clone(), modified(path))));
+        if *self.searched.lock() == files {
             return;
         }
-        let mut probe = self.clean_command(Path::new("python3"));
-        probe.args(["-c", PYTHON_PROBE]).envs(inherited(&["HOME", "PYENV_VERSION"]));
-        if let Ok(Ok(output)) = timeout(PROBE_TIMEOUT, probe.output()).await
-            && output.status.success()
-        {
-            self.python.get_or_init(|| String::from_utf8_lossy(&output.stdout).trim().into());
+        let probes = programs.iter().map(|(language, path)| self.probe(*language, path));
+        let probes = join_all(probes).await;
+        if probes.iter().all(Result::is_ok) {
+            *self.searched.lock() = files;
         }
+        *self.usable.lock() = Arc::new(probes.into_iter().flatten().flatten().collect());
     }
 
-    /// The families that can be started, and what to install for the others.
-    pub(crate) fn offer(&self) -> (Vec<String>, BTreeMap<String, String>) {
-        let (mut found, mut missing) = (vec!["provided".to_owned()], BTreeMap::new());
-        for (family, program, advice) in
-            [("python", &self.python, INSTALL_PYTHON), ("nodejs", &self.node, INSTALL_NODE)]
-        {
-            if program.get().is_some() {
-                found.push(family.to_owned());
-            } else {
-                let user = self.user.map(|user| format!("; user {user} must be able to read both"));
-                missing.insert(family.to_owned(), advice.to_owned() + &user.unwrap_or_default());
-            }
-        }
-        (found, missing)
-    }
-
-    /// The command for a function whose code is in `root`.
-    pub(crate) fn command(&self, function: &Environment, root: &Path) -> Result<Command, Failure> {
-        let (runtime, handler) = (&function.runtime, function.handler.as_str());
-        let bootstrap = root.join("bootstrap");
-        let (program, arguments) = match family(runtime) {
-            "python" => (self.python.get(), vec!["-B", "-u", "-m", "awslambdaric", handler]),
-            "nodejs" => (self.node.get(), vec![handler]),
-            other => ((other == "provided").then_some(&bootstrap), Vec::new()),
+    /// Returns `None` if the functions' user cannot run functions with this program.
+    async fn probe(&self, language: Language, path: &Path) -> anyhow::Result<Option<Interpreter>> {
+        let Some(found) = Interpreter::probe(language, path, self.user).await? else {
+            return Ok(None);
         };
-        let program =
-            program.ok_or_else(|| Failure::Runner(format!("{runtime} is not installed")))?;
-        let mut command = self.clean_command(program);
-        command.args(arguments).current_dir(root);
-        Ok(command)
+        let mut enter = clean_command(Path::new("/bin/sh"), self.user);
+        enter.args(["-c", ":"]).current_dir(language.directory(&self.home, found.version));
+        let is_usable = found.has_own_client || enter.status().await.is_ok();
+        Ok(is_usable.then_some(found))
     }
 
-    /// A command of the functions' user. It inherits only the places of programs and packages.
-    fn clean_command(&self, program: &Path) -> Command {
-        let mut command = Command::new(program);
-        command.env_clear().stdin(Stdio::null()).kill_on_drop(true);
-        command.envs(std::env::home_dir().map(|home| ("PYTHONUSERBASE", home.join(".local"))));
-        command.envs(inherited(&["PATH", "PYTHONPATH", "PYTHONUSERBASE", "NODE_PATH"]));
-        if let Some(user) = self.user {
-            command.uid(user).gid(user);
-        }
-        command
+    /// The exact runtimes that can be started, and what to do for each missing family.
+    pub(crate) fn offer(&self) -> (Vec<String>, BTreeMap<String, String>) {
+        let usable = self.usable.lock().clone();
+        let mut names = Vec::from_iter(usable.iter().map(Interpreter::runtime));
+        names.extend(PROVIDED.map(str::to_owned));
+        names.sort();
+        names.dedup();
+        let is_missing = |language: &Language| usable.iter().all(|it| it.language != *language);
+        let missing = LANGUAGES.into_iter().filter(is_missing);
+        (names, missing.map(|it| (it.family().to_owned(), self.advice(it))).collect())
     }
-}
 
-fn inherited(names: &[&'static str]) -> Vec<(&'static str, std::ffi::OsString)> {
-    names.iter().filter_map(|name| Some((*name, var_os(name)?))).collect()
-}
+    fn advice(&self, language: Language) -> String {
+        let (needed, family) = (language.requirement(), language.family());
+        let reader = self.user.map(|user| {
+            format!("; user {user} must be able to read both (see MILLRACE_RUNTIMES_HOME)")
+        });
+        format!(
+            "put {needed} on the runner's PATH, and run `millrace functions install {family}` \
+             there{}",
+            reader.unwrap_or_default()
+        )
+    }
 
-fn on_path(program: &str) -> Option<PathBuf> {
-    let path = var_os("PATH")?;
-    split_paths(&path).find_map(|directory| directory.join(program).canonicalize().ok())
+    /// The interpreter of the same version, or else the next newer one, or else the newest.
+    fn choose(&self, runtime: &str) -> Option<Interpreter> {
+        let (usable, wanted) = (self.usable.lock().clone(), version(runtime).unwrap_or_default());
+        let same = usable.iter().filter(|it| it.language.family() == family(runtime));
+        same.min_by_key(|it| (it.version < wanted, it.version.abs_diff(wanted))).cloned()
+    }
 }

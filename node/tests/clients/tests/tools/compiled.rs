@@ -73,7 +73,7 @@ pub(crate) fn trust_in_java(client: &mut Command, authority: &Path) {
 }
 
 /// The libraries that a project of Maven names. They are installed under this name.
-pub(super) fn java_libraries(name: &str, project: &Path) -> PathBuf {
+pub(crate) fn java_libraries(name: &str, project: &Path) -> PathBuf {
     let directory = once(name, &text(project), "lib", |directory| {
         let mut maven = Command::new("mvn");
         maven.args(["--batch-mode", "--quiet", "dependency:copy-dependencies", "--file"]);

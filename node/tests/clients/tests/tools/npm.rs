@@ -20,9 +20,8 @@ pub(crate) fn script(name: &str) -> Command {
 
 /// Node, which finds the installed clients.
 pub(super) fn node_with_modules() -> Command {
-    let node = node();
-    let mut command = Command::new(node.join("bin/node"));
-    command.env("NODE_PATH", modules(&node));
+    let mut command = Command::new(node().join("bin/node"));
+    command.env("NODE_PATH", modules("javascript", SCRIPTS));
     command
 }
 
@@ -36,17 +35,18 @@ fn node() -> PathBuf {
     PathBuf::from(String::from_utf8(out.stdout).expect("it is in our own target directory"))
 }
 
-/// Exactly the packages of the lock file.
-fn modules(node: &Path) -> PathBuf {
+/// Exactly the packages of a project's lock file. They are installed under `name`.
+pub(crate) fn modules(name: &str, project: &str) -> PathBuf {
     let lists = ["package.json", "package-lock.json"].map(|name| {
-        let text = fs::read_to_string(Path::new(SCRIPTS).join(name));
+        let text = fs::read_to_string(Path::new(project).join(name));
         (name, text.expect("the lists of packages are in the repository"))
     });
     let wanted = lists.iter().map(|(_, text)| text.as_str()).collect::<String>();
-    let directory = once("javascript", &wanted, "node_modules", |directory| {
+    let directory = once(name, &wanted, "node_modules", |directory| {
         for (name, text) in &lists {
             fs::write(directory.join(name), text).expect("the target directory is writable");
         }
+        let node = node();
         let mut npm = Command::new(node.join("bin/node"));
         npm.arg(node.join("lib/node_modules/npm/bin/npm-cli.js"))
             .args(["ci", "--ignore-scripts", "--no-audit", "--no-fund"])
