@@ -19,12 +19,22 @@ RUN if [ "$PROFILE" = pgo ]; then deploy/image/build /millrace; \
     else cargo build --profile "$PROFILE" --locked -p node && cp target/*/millrace /millrace; fi
 RUN deploy/image/rootfs /millrace /rootfs
 
-# The image of runners, with Python and AWS's runtime client:
+# The image of runners, with Python, Node.js and Java:
 #
 #     docker build -f deploy/Dockerfile -t millrace:dev-runner --target runner .
+FROM docker.io/library/node:22-bookworm-slim AS nodejs
+FROM docker.io/library/eclipse-temurin:21-jre AS jre
 FROM docker.io/library/python:3.13-slim-bookworm AS runner
-RUN pip install --no-cache-dir awslambdaric==4.2.3 boto3==1.44.8
+RUN apt-get update && apt-get install -y --no-install-recommends curl \
+    && rm -rf /var/lib/apt/lists/*
+# Nothing goes to /opt, where functions have their layers.
+COPY --from=nodejs /usr/local/bin/node /usr/local/bin/
+COPY --from=nodejs /usr/local/lib/node_modules/npm /usr/local/lib/node_modules/npm
+COPY --from=jre /opt/java/openjdk /usr/local/lib/java
 COPY --from=build /rootfs/millrace /millrace
+ENV MILLRACE_RUNTIMES_HOME=/usr/local/lib/millrace JAVA_HOME=/usr/local/lib/java
+RUN ln -s ../lib/node_modules/npm/bin/npm-cli.js /usr/local/bin/npm \
+    && /millrace functions install python nodejs java && rm -rf /root/.npm
 USER 65532:65532
 ENTRYPOINT ["/millrace"]
 CMD ["functions", "run"]
