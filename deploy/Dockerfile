@@ -25,7 +25,7 @@ RUN deploy/image/rootfs /millrace /rootfs
 FROM docker.io/library/node:22-bookworm-slim AS nodejs
 FROM docker.io/library/eclipse-temurin:21-jre AS jre
 FROM docker.io/library/python:3.13-slim-bookworm AS runner
-RUN apt-get update && apt-get install -y --no-install-recommends curl \
+RUN apt-get update && apt-get install -y --no-install-recommends bubblewrap curl \
     && rm -rf /var/lib/apt/lists/*
 # Nothing goes to /opt, where functions have their layers.
 COPY --from=nodejs /usr/local/bin/node /usr/local/bin/

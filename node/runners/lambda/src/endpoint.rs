@@ -55,7 +55,6 @@ pub(crate) fn connect(
         launch.suggest(name, &format!("http://{address}"));
     }
     launch.suggest("AWS_ENDPOINT_URL", endpoint.to_string().trim_end_matches('/'));
-    launch.directories.extend(bundle);
     Ok(relay)
 }
 

@@ -5,8 +5,10 @@ use std::path::{Path, PathBuf};
 
 use api_lambda::runner::{Environment, family};
 use api_lambda::runtimes::version;
+use tokio::process::Command;
 
 use super::Runtimes;
+use super::interpreter::clean_command;
 use super::language::{JAVA_LIBRARY, Language};
 use crate::failure::Failure;
 
@@ -73,6 +75,12 @@ impl Runtimes {
 }
 
 impl Launch {
+    pub(crate) fn command(&self, task: &Path, user: Option<u32>) -> Command {
+        let mut command = clean_command(&self.program, user);
+        command.args(&self.arguments).envs(&self.variables).current_dir(task);
+        command
+    }
+
     /// Sets a variable, unless the function has its own value.
     pub(crate) fn suggest(&mut self, name: &str, value: &str) {
         self.variables.entry(name.to_owned()).or_insert_with(|| value.to_owned());
