@@ -135,7 +135,8 @@ runners:
   # The ids of the accounts whose functions run here, as strings. Empty means all.
   accounts: []
   maxProcesses: 16
-  graceSeconds: 60
+  # A pod stops when its invocations have ended. The longest one may take this long.
+  graceSeconds: 1020
   tmpSize: 8Gi
   resources:
     requests:

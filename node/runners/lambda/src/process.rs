@@ -122,7 +122,7 @@ impl Process {
             enclosure,
             starting: Some(command.as_std().get_program().into()),
             _relay: relay,
-            output: Output::start(client, reader, logs)?,
+            output: Output::start(client, reader, logs, function.json_logs.clone())?,
             _directories: (code, home),
             host,
             function,

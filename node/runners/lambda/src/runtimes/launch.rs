@@ -11,6 +11,7 @@ use super::Runtimes;
 use super::interpreter::clean_command;
 use super::language::{JAVA_LIBRARY, Language};
 use crate::failure::Failure;
+use crate::frames::WITH_CHANNEL;
 
 const PYTHON_BOOTSTRAP: &str = include_str!("../../runtimes/python/bootstrap.py");
 const JAVA_CLIENT: &str = "com.amazonaws.services.lambda.runtime.api.client";
@@ -59,13 +60,13 @@ impl Runtimes {
             launch.variables.insert("LAMBDA_RUNTIME_DIR".to_owned(), own_text);
             launch.directories.extend(own.exists().then_some(own));
             path = format!("{}:{path}", text(interpreter.program.parent().unwrap_or(at.task)));
-            launch.program = interpreter.program;
-            if let Some(wrapper) = function.variables.get("AWS_LAMBDA_EXEC_WRAPPER") {
-                // With `env`, a missing wrapper is an exit code, and not the runner's fault.
-                let first = [text(&at.task.join(wrapper)), text(&launch.program)];
-                launch.arguments = [first.as_slice(), launch.arguments.as_slice()].concat();
-                launch.program = PathBuf::from("/usr/bin/env");
-            }
+            // As on AWS, only the managed runtimes have the channel for log frames.
+            let mut words = Vec::from_iter(WITH_CHANNEL.map(str::to_owned));
+            words.extend(function.variables.get("AWS_LAMBDA_EXEC_WRAPPER").cloned());
+            words.push(text(&interpreter.program));
+            words.append(&mut launch.arguments);
+            launch.program = PathBuf::from(words.remove(0));
+            launch.arguments = words;
         }
         launch.directories.sort();
         launch.directories.dedup();

@@ -1,6 +1,7 @@
 //! Hands a batch to the function or to the failure destination, in AWS's formats.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use api_kinesis::{SequenceNumber, ShardId};
 use api_lambda::batch_response::failed_items;
@@ -9,18 +10,20 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
 use node_core::workers::frame::Budget;
+use parking_lot::Mutex;
 use raft::command::catalog::ShardRecord;
 use raft::command::shard::Record;
 use serde::Deserialize;
 use serde_json::json;
 use serde_json::value::RawValue;
 
+use super::inheritance::{self, Details, Inherited};
 use super::round::{Attempt, Batch, Condition, Entry, Failure, Rules, Window};
 use super::source;
 use crate::counters::Fate;
 use crate::destinations::{self, Role};
 use crate::function::{self, FunctionName};
-use crate::invoker::{Call, Outcome};
+use crate::invoker::{Call, Claim, Outcome, Ticket, convert, fingerprint};
 use crate::mappings::filters::Filters;
 use crate::mappings::record::{Mapping, StreamSettings};
 use crate::mappings::status::Reporter;
@@ -29,6 +32,8 @@ use crate::task::Task;
 
 const SECONDS: &str = "%Y-%m-%dT%H:%M:%SZ";
 const MILLIS: &str = "%Y-%m-%dT%H:%M:%S%.3fZ";
+/// The usual size of a record's JSON, without its data.
+const METADATA_BYTES: usize = 512;
 
 /// The JSON of records, by index.
 pub(super) type Payloads = BTreeMap<u64, String>;
@@ -39,7 +44,7 @@ pub(super) struct Consumer<'a> {
     pub(super) mapping: &'a Mapping,
     pub(super) settings: &'a StreamSettings,
     pub(super) function: FunctionName,
-    pub(super) filters: Filters,
+    pub(super) filters: Arc<Filters>,
     pub(super) budget: Budget,
     pub(super) status: Reporter,
 }
@@ -58,16 +63,17 @@ impl Consumer<'_> {
         }
     }
 
-    /// Checks that the function's role may read records, and decrypts them.
-    pub(super) async fn open<'a>(
-        &'a self,
-        shard: &'a ShardRecord,
+    /// Checks that the function's role may read records, and decrypts them. Returns the JSON of
+    /// each, or `None` if it matches no filter.
+    pub(super) async fn open(
+        &self,
+        shard: &ShardRecord,
         records: &mut [Record],
-    ) -> Result<Encoder<'a>, String> {
+    ) -> Result<Vec<Option<String>>, String> {
         let (backend, role_arn) = (&self.task.backend, self.role_arn()?);
         let session = source::authorize(backend, &self.mapping.source_arn, self.role(&role_arn))?;
         let mut opener = backend.sealer.opener(None, Some(&session));
-        for record in records {
+        for record in &mut *records {
             if record.is_envelope {
                 opener.open(&mut record.data).await.map_err(|error| error.to_string())?;
             }
@@ -80,7 +86,11 @@ impl Consumer<'_> {
             "awsRegion": self.mapping.region,
             "eventSourceARN": self.mapping.source_arn,
         });
-        Ok(Encoder { shard, filters: &self.filters, common: members(&common) })
+        let (shard, filters, records) = (shard.clone(), self.filters.clone(), records.to_vec());
+        let cost = filters.cost(records.iter().map(|it| it.data.len() + METADATA_BYTES).sum());
+        let encoder = Encoder { shard, filters, common: members(&common) };
+        let encode = move || Vec::from_iter(records.iter().map(|record| encoder.encode(record)));
+        convert(cost, encode).await.ok_or_else(|| "The node is stopping.".to_owned())
     }
 
     pub(super) fn count(&self, fate: Fate, records: usize) {
@@ -98,17 +108,17 @@ impl Consumer<'_> {
 }
 
 /// Writes a shard's records as a function sees them.
-pub(super) struct Encoder<'a> {
-    shard: &'a ShardRecord,
-    filters: &'a Filters,
+struct Encoder {
+    shard: ShardRecord,
+    filters: Arc<Filters>,
     /// The members that all records share.
     common: String,
 }
 
-impl Encoder<'_> {
+impl Encoder {
     /// `None` if the record matches no filter.
-    pub(super) fn encode(&self, record: &Record) -> Option<String> {
-        let number = sequence_number(self.shard, &entry(record));
+    fn encode(&self, record: &Record) -> Option<String> {
+        let number = sequence_number(&self.shard, &entry(record));
         let kinesis = json!({
             "kinesisSchemaVersion": "1.0",
             "partitionKey": record.partition_key,
@@ -129,6 +139,10 @@ pub(super) struct Delivery<'a> {
     pub(super) payloads: &'a Payloads,
     pub(super) window: Option<&'a Window>,
     pub(super) now_ms: u64,
+    /// The part of each ticket that describes the round.
+    pub(super) details: Details,
+    pub(super) claims: &'a Mutex<Vec<Claim>>,
+    pub(super) inherited: &'a [Inherited],
 }
 
 impl Delivery<'_> {
@@ -153,17 +167,37 @@ impl Delivery<'_> {
         })
     }
 
-    async fn invoke(&self, batch: &Batch) -> Result<Attempt, String> {
-        let Consumer { task, function, status, .. } = self.consumer;
+    /// The request id and the outcome of a new invocation, or of an adopted one for the same batch.
+    async fn run(&self, batch: &Batch) -> (String, Outcome) {
+        let Consumer { task, function, mapping, .. } = self.consumer;
+        let owner = inheritance::owner(&mapping.uuid, self.shard);
+        let items =
+            Vec::from_iter(batch.entries.iter().map(|entry| fingerprint((&owner, entry.index))));
+        let window = self.window.map(|window| (window.start_ms, &window.state));
+        let details = Details { batch: fingerprint((&owner, &items, window)), ..self.details };
+        if let Some(found) = self.inherited.iter().find(|one| one.details.batch == details.batch) {
+            return (found.adopted.request_id.clone(), found.outcome.clone());
+        }
         if let Some(last) = batch.entries.last() {
             let age_ms = self.now_ms.saturating_sub(last.arrived_ms);
             task.backend
                 .meters
                 .record(Some(&function.key), |events| events.add(ITERATOR_AGE, age_ms));
         }
-        let call = Call::new(&task.backend, function.clone(), self.event(batch).into());
+        let call = Call {
+            ticket: Ticket::new(owner, &details).ordered(true),
+            // A window's final invocation has no records.
+            items: if items.is_empty() { vec![details.batch] } else { items },
+            ..Call::new(&task.backend, function.clone(), self.event(batch).into())
+        };
+        self.claims.lock().push(call.claim.clone());
         let request_id = call.request_id.clone();
-        let outcome = task.invoke(call).await;
+        (request_id, task.invoke(call).await)
+    }
+
+    async fn invoke(&self, batch: &Batch) -> Result<Attempt, String> {
+        let status = &self.consumer.status;
+        let (request_id, outcome) = self.run(batch).await;
         let (ran, response) = match &outcome {
             Outcome::Succeeded(ran) => (ran, self.parse(batch, &ran.payload)),
             Outcome::Failed(ran) => (ran, Err(outcome.to_string())),

@@ -12,7 +12,9 @@ use futures::future::join_all;
 use node_core::routing::catalog::Partition;
 use node_core::routing::router::RouteError;
 use node_core::workers::frame::Held;
+use node_streams::meters::{Meter, Read};
 use node_streams::missed_records;
+use parking_lot::Mutex;
 use raft::command::catalog::ShardRecord;
 use raft::command::shard::{ReadRecords, Records};
 use raft::env::Backoff;
@@ -20,9 +22,11 @@ use raft::types::GroupId;
 use tokio::time::{Instant, sleep};
 
 use super::delivery::{Consumer, Delivery, Payloads, entry};
+use super::inheritance::{self, Details, Inherited};
 use super::round::{Position, ROUND_BYTES_MAX, Reached, Round};
 use super::source;
 use crate::counters::Fate;
+use crate::invoker::Claim;
 use crate::mappings::record::Start;
 use crate::mappings::store::Stored;
 
@@ -37,7 +41,11 @@ const COPIES: usize = 2;
 
 /// Returns the shard's group once the shard is finished or gone.
 pub(super) async fn run(consumer: &Consumer<'_>, shard: ShardRecord) -> u64 {
+    let owner = inheritance::owner(&consumer.mapping.uuid, &shard);
+    let inherited = inheritance::collect(consumer.task, &owner).await;
     let mut reader = Reader {
+        inherited,
+        claims: Mutex::default(),
         consumer,
         shard: &shard,
         reached: Reached::Tip,
@@ -57,6 +65,9 @@ struct Reader<'a> {
     /// The shard's time at the last read.
     time: (u64, Instant),
     pause: Duration,
+    /// Runners keep the results of both until the next position is stored.
+    inherited: Vec<Inherited>,
+    claims: Mutex<Vec<Claim>>,
 }
 
 /// Payloads, and their shares of the mapping's and the node's budget.
@@ -75,6 +86,7 @@ impl Reader<'_> {
             ..Position::default()
         };
         let mut position = stored.value.get_or_insert(start).clone();
+        self.inherited.retain(|one| one.details.from >= position.next);
         if !position.is_finished {
             // Windows need the shard's time.
             self.read(0, 0, Duration::ZERO).await.ok()?;
@@ -82,12 +94,13 @@ impl Reader<'_> {
         }
         while !position.is_finished {
             let mut round = Round::new(self.consumer.rules(), position);
+            round.until = self.inherited.iter().filter_map(|one| one.details.until).max();
             let mut loaded = self.fill(&mut round).await?;
             while !round.is_settled() {
                 let pauses = self.attempt(&mut round, loaded.take()).await;
                 self.store(&mut stored, &round).await?;
                 match pauses {
-                    true => self.back_off().await?,
+                    true => self.wait_to_retry(&round).await?,
                     false => self.pause = Duration::ZERO,
                 }
             }
@@ -129,16 +142,18 @@ impl Reader<'_> {
             let read = self.read(from, 1, wait).await?;
             let Some(first) = read.records.first().map(entry) else {
                 self.advance(round, from, &read, read.next);
+                self.meter(Read::of(&read), Duration::ZERO);
                 return Ok(None);
             };
             self.report_lag(Some(round.oldest().unwrap_or(&first).arrived_ms));
         }
         let mut loaded = self.reserve().await;
+        let begun = Instant::now();
         let mut read = self.read(from, round.wanted() as u64, Duration::ZERO).await?;
-        let encoder = self.consumer.open(self.shard, &mut read.records).await?;
+        let took = begun.elapsed();
+        let encoded = self.consumer.open(self.shard, &mut read.records).await?;
         let mut next = read.next;
-        for record in &read.records {
-            let json = encoder.encode(record);
+        for (record, json) in read.records.iter().zip(encoded) {
             let bytes = json.as_ref().map(|json| json.len() + ",".len());
             if !round.offer(entry(record), &record.partition_key, bytes) {
                 next = record.index;
@@ -148,6 +163,12 @@ impl Reader<'_> {
             loaded.payloads.extend(json.map(|json| (record.index, json)));
         }
         self.advance(round, from, &read, next);
+        // Records that the round had no room for count when they are read again.
+        if let Some(at) = read.records.iter().position(|record| record.index == next) {
+            read.next_arrived_ms = read.records[at].arrived_ms;
+            read.records.truncate(at);
+        }
+        self.meter(Read::of(&read), took);
         Ok(Some(loaded))
     }
 
@@ -186,7 +207,13 @@ impl Reader<'_> {
         let bytes: usize = loaded.payloads.values().map(String::len).sum();
         loaded.held.iter_mut().for_each(|held| held.keep(COPIES * bytes));
         round.expire(self.now_ms(), |entry| loaded.payloads.contains_key(&entry.index));
+        let lasts = round.batches().filter_map(|(_, batch)| batch.entries.last());
+        let until = lasts.map(|last| last.index + 1).max();
+        let from = round.oldest().map_or(round.end.next, |entry| entry.index);
         let delivery = Delivery {
+            details: Details { from, until, batch: 0 },
+            claims: &self.claims,
+            inherited: &self.inherited,
             consumer: self.consumer,
             shard: self.shard,
             payloads: &loaded.payloads,
@@ -207,9 +234,9 @@ impl Reader<'_> {
         while let (Some(&first), Some(&last)) = (missing.first(), missing.last()) {
             let mut read = self.read(first, last + 1 - first, Duration::ZERO).await?;
             read.records.retain(|record| missing.contains(&record.index));
-            let encoder = self.consumer.open(self.shard, &mut read.records).await?;
-            for record in &read.records {
-                loaded.payloads.extend(encoder.encode(record).map(|json| (record.index, json)));
+            let encoded = self.consumer.open(self.shard, &mut read.records).await?;
+            for (record, json) in read.records.iter().zip(encoded) {
+                loaded.payloads.extend(json.map(|json| (record.index, json)));
             }
             missing = missing.split_off(&read.next.max(first + 1));
         }
@@ -250,6 +277,7 @@ impl Reader<'_> {
 
     /// Nothing is invoked until the position is stored, so a failover repeats one round at most.
     async fn store(&mut self, stored: &mut Stored<Position>, round: &Round) -> Option<()> {
+        let _unsettled = (std::mem::take(&mut self.inherited), std::mem::take(&mut self.claims));
         let Some(position) = round.position() else {
             return Some(());
         };
@@ -259,6 +287,24 @@ impl Reader<'_> {
                 Err(_) => self.consumer.status.failed("The position cannot be stored."),
             }
             self.back_off().await?;
+        }
+    }
+
+    /// A retry counts as an empty read, so that the stream's iterator age shows a stuck shard.
+    async fn wait_to_retry(&mut self, round: &Round) -> Option<()> {
+        let age_ms = round.oldest().map(|entry| self.now_ms().saturating_sub(entry.arrived_ms));
+        self.meter(Read { records: 0, bytes: 0, behind_ms: age_ms.unwrap_or(0) }, Duration::ZERO);
+        self.back_off().await
+    }
+
+    /// Counts a read in the stream's metrics, as the call that Lambda would make on AWS.
+    fn meter(&self, read: Read, took: Duration) {
+        let (backend, arn) = (&self.consumer.task.backend, &self.consumer.mapping.source_arn);
+        let Some(stream) = source::find(backend, arn) else { return };
+        let meter = Meter(&backend.meters, &stream);
+        match arn.split_once("/consumer/").and_then(|(_, rest)| rest.split(':').next()) {
+            Some(name) => meter.pushed(&name.into(), read),
+            None => meter.get_records(self.shard.number, Some(read), false, took),
         }
     }
 
