@@ -23,6 +23,7 @@ pub struct Room {
     /// The runner's limits.
     pub total: Capacity,
     /// The function that has waited longest for its only process, over all coordinators.
+    /// Only the copy in a poll has it.
     pub next: Option<Demand>,
     used: Capacity,
     reserved: Capacity,
@@ -139,7 +140,7 @@ impl Room {
     pub fn for_coordinator(&self, running: &[Demand], reservations: &[Reservation]) -> Room {
         let own = running.iter().chain(reservations.iter().map(|one| &one.demand));
         let shares = own.map(|demand| (demand.function.clone(), self.share(demand))).collect();
-        let mut room = Room { shares, next: self.next.clone(), ..*self };
+        let mut room = Room { shares, next: None, ..*self };
         running.iter().for_each(|demand| room.release(demand));
         room
     }
@@ -254,5 +255,27 @@ impl Sub for Capacity {
 
     fn sub(self, other: Capacity) -> Capacity {
         self.zip(other, u32::saturating_sub)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn backlogs_leave_room_for_each_other_and_together_for_calls() {
+        let mut room = Room::new(Capacity { processes: 16, memory_mb: 4096 });
+        let mut fill = |function: &str, is_awaited: bool| {
+            let function = function.to_owned();
+            let demand = Demand { function, memory_mb: 128, is_awaited, ..Demand::default() };
+            let mut started = 0;
+            while room.admits(&demand) {
+                room.occupy(&demand);
+                started += 1;
+            }
+            started
+        };
+        assert_eq!(["a", "b", "c"].map(|backlog| fill(backlog, false)), [13, 1, 0]);
+        assert_eq!(["d", "e", "f"].map(|called| fill(called, true)), [1, 1, 0]);
     }
 }
