@@ -68,8 +68,8 @@ pub(super) async fn why(
         .map(|it| [it.principal.clone(), cell(it.address.as_ref()), print::time(it.last_time)]);
     lines.extend(section(["CONSUMER", "ADDRESS", "LAST RECEIVE"], consumers));
     let mut document = json!(found);
-    // A queue with only a function's failed events has the second verdict.
-    if found.verdicts.iter().any(|it| matches!(&*it.code, "DeadLetters" | "NoConsumer")) {
+    // A peek opens a parked queue, so other queues get none.
+    if found.verdicts.iter().any(|it| it.code == "DeadLetters") {
         let errors = function_errors(client, &input).await;
         let rows = errors.iter().map(|it| {
             [it.function_arn.clone(), cell(it.time.map(print::time)), it.message.clone()]

@@ -228,6 +228,7 @@ def a_failed_event_shows_its_own_error(_):
     for queue in dead, records:
         letter = until("a dead letter", queue.peek)[0]["DeadLetter"]
         equal(letter.get("FunctionError"), {"FunctionArn": function.arn, "Message": "no such order"})
+        assert "no such order" in (output := command("queue", "why", queue.name)), output
 
 
 @check

@@ -11,6 +11,7 @@ use raft::types::GroupId;
 use serde::{Deserialize, Serialize};
 
 use super::facts::{Facts, best_replica};
+use super::function_errors::gets_failed_events;
 use super::report::{Report, Role, ago_ms, locks, report};
 use super::verdicts::{held_groups, verdicts};
 use crate::handle::Handle;
@@ -26,7 +27,8 @@ pub(crate) async fn diagnose_queue(
     let queue = resources::queue(context, &input.arn).await?;
     let answers = context.backend.router.ask_all(&AskReport(input.arn)).await;
     let reports: Vec<_> = answers.iter().map(|(node, (report, _))| (*node, report)).collect();
-    let facts = Facts::gather(context.backend, &queue, &reports);
+    let mut facts = Facts::gather(context.backend, &queue, &reports);
+    facts.is_dead_letter_queue |= gets_failed_events(context.backend, &queue);
     let held = held_groups(&facts).take(LISTED_MAX).map(|lock| HeldGroup {
         group: lock.group.clone(),
         message_id: lock.message_id.clone(),

@@ -6,6 +6,11 @@
 use std::collections::BTreeSet;
 
 use api_admin::{FunctionError, Message};
+use node_core::service::Backend;
+use node_lambda::FunctionOutline;
+use node_sqs::view::QueueView;
+use raft::command::catalog::{ResourceKey, ResourceType};
+use raft::machine::catalog::arn::of_queue;
 use serde::Deserialize;
 
 use crate::Context;
@@ -48,6 +53,19 @@ pub(super) async fn add(context: &Context<'_>, messages: &mut [Message]) {
         };
         message.dead_letter = Some(dead);
     }
+}
+
+/// Whether a function of the queue's account and region sends its failed events there.
+pub(super) fn gets_failed_events(backend: &Backend, queue: &QueueView) -> bool {
+    let key = queue.record.key.clone().unwrap_or_default();
+    let first = ResourceKey::new(ResourceType::Function, &key.account, &key.region, "");
+    // The quota bounds this scan.
+    let functions: Vec<ResourceKey> = backend
+        .catalog
+        .read(|c| c.resources(&first, None).filter_map(|one| one.key.clone()).collect());
+    let arn = of_queue(&key);
+    let mut outlines = functions.iter().filter_map(|key| FunctionOutline::of(backend, key));
+    outlines.any(|outline| outline.on_failure.contains(&arn))
 }
 
 /// Reads only what the caller gets anyway, so an encrypted body reveals nothing.
