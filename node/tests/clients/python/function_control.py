@@ -308,5 +308,5 @@ def the_command(a):
 
 
 if __name__ == "__main__":
-    with Runner(root([word for word in sys.argv if word.startswith("http")])):
+    with Runner(root([word for word in sys.argv if word.startswith("http")]), MILLRACE_SANDBOX="required"):
         cluster.main(covers=[("lambda", "rest-json", lambda name: "Mapping" not in name and "Layer" not in name and name not in RUNNER_OPERATIONS)])
