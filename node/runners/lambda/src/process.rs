@@ -17,11 +17,13 @@ use tokio::time::{Instant, sleep_until};
 use crate::client::Client;
 use crate::code::FunctionFiles;
 use crate::directory::Directory;
+use crate::endpoint::{self, Relay};
 use crate::failure::Failure;
 use crate::host::Host;
 use crate::memory::largest_resident_bytes;
 use crate::output::Output;
 use crate::runtime_api::{self, Call, Reply, RuntimeApi};
+use crate::runtimes::Places;
 use crate::sandbox::{Enclosure, Mounts};
 use crate::system_log::{SystemLog, Usage};
 
@@ -42,6 +44,7 @@ pub(crate) struct Process {
     /// The program, until it first calls the Runtime API.
     starting: Option<PathBuf>,
     api: RuntimeApi,
+    _relay: Relay,
     output: Output,
     _directories: (FunctionFiles, Directory),
     host: Arc<Host>,
@@ -96,21 +99,15 @@ impl Process {
             // Only the pipe's owner can open /dev/stdout.
             std::os::unix::fs::fchown(&writer, host.user, None)?;
         }
-        let ca_bundle = host.config.target.ca_bundle.iter().flat_map(std::path::absolute);
-        let runtime = host.runtimes.directories();
         let layers = code.layers.as_ref().map(|layers| layers.0.as_path());
-        let mounts = Mounts { task: &code.task.0, layers, tmp: &home.0, runtime: &runtime };
+        let mounts = Mounts { task: &code.task.0, layers, tmp: &home.0, runtime: &[] };
         let seen = if host.sandbox.is_ok() { mounts.inside() } else { mounts };
-        let mut command = host.runtimes.command(&function, seen.task)?;
-        command
-            .envs([("HOME", seen.tmp), ("TMPDIR", seen.tmp)])
-            .env("AWS_ENDPOINT_URL", endpoint.to_string().trim_end_matches('/'))
-            .envs(
-                ca_bundle.flat_map(|file| {
-                    [("AWS_CA_BUNDLE", file.clone()), ("NODE_EXTRA_CA_CERTS", file)]
-                }),
-            );
-        set_variables(&mut command, &function, seen.task);
+        let layers = layers.and(seen.layers);
+        let places = Places { task: seen.task, layers, tmp: seen.tmp, task_on_host: mounts.task };
+        let mut launch = host.runtimes.launch(&function, &places)?;
+        let relay = endpoint::connect(&host, &endpoint, &function.runtime, &mut launch)?;
+        let mounts = Mounts { runtime: &launch.directories, ..mounts };
+        let mut command = launch.command(seen.task, host.user);
         command
             .env("AWS_LAMBDA_RUNTIME_API", listener.local_addr()?.to_string())
             .env("AWS_LAMBDA_LOG_STREAM_NAME", &logs.stream);
@@ -124,7 +121,8 @@ impl Process {
             _group: group,
             enclosure,
             starting: Some(command.as_std().get_program().into()),
-            output: Output::start(client, reader, logs)?,
+            _relay: relay,
+            output: Output::start(client, reader, logs, function.json_logs.clone())?,
             _directories: (code, home),
             host,
             function,
@@ -279,34 +277,6 @@ impl Process {
             return Err(Failure::Function("Runtime.OutOfMemory", message.to_owned()));
         }
         self.output.check_limit()
-    }
-}
-
-/// Sets AWS's defaults, then the function's own variables, and then the reserved ones.
-fn set_variables(command: &mut Command, function: &Environment, root: &Path) {
-    command
-        .envs([("LANG", "C.UTF-8"), ("TZ", ":UTC")])
-        .env("LD_LIBRARY_PATH", format!("{0}:{0}/lib", root.display()))
-        .envs(&function.variables)
-        .env("LAMBDA_TASK_ROOT", root)
-        .env("AWS_LAMBDA_INITIALIZATION_TYPE", "on-demand")
-        .envs([
-            ("_HANDLER", &function.handler),
-            ("AWS_REGION", &function.region),
-            ("AWS_DEFAULT_REGION", &function.region),
-            ("AWS_EXECUTION_ENV", &format!("AWS_Lambda_{}", function.runtime)),
-            ("AWS_LAMBDA_FUNCTION_NAME", &function.name),
-            ("AWS_LAMBDA_FUNCTION_VERSION", &function.version),
-            ("AWS_LAMBDA_FUNCTION_MEMORY_SIZE", &function.memory_mb.to_string()),
-            ("AWS_LAMBDA_LOG_GROUP_NAME", &function.log_group),
-            ("AWS_ACCESS_KEY_ID", &function.credentials.access_key_id),
-            ("AWS_SECRET_ACCESS_KEY", &function.credentials.secret),
-            ("AWS_SESSION_TOKEN", &function.credentials.token),
-        ]);
-    if let Some(levels) = &function.json_logs {
-        command
-            .env("AWS_LAMBDA_LOG_FORMAT", "JSON")
-            .env("AWS_LAMBDA_LOG_LEVEL", &levels.application);
     }
 }
 

@@ -34,6 +34,7 @@ mod events;
 mod function;
 mod invoke;
 mod invoker;
+mod lineage;
 mod mappings;
 mod meters;
 mod metrics;
@@ -46,6 +47,7 @@ mod task;
 mod triggers;
 mod zip_file;
 
+pub use mappings::queue_errors::{QueueError, queue_errors};
 pub use mappings::status::mapping_error;
 pub use mappings::stream::progress::stream_readers;
 pub use metrics::METRICS;
