@@ -233,5 +233,5 @@ def slow_readers_leave_room_for_other_accounts(a):
 
 if __name__ == "__main__":
     admin = root([word for word in sys.argv if word.startswith("http")])
-    with Runner(admin), Runner(admin):
+    with Runner(admin, MILLRACE_SANDBOX="required"), Runner(admin, MILLRACE_SANDBOX="required"):
         cluster.main(covers=[("lambda", "rest-json", lambda name: "Layer" in name)])

@@ -130,7 +130,7 @@ def a_hostile_handler_reads_and_ends_nothing(cluster):
         hostile = Function(admin, HOSTILE, Environment={"Variables": loader})
         with held(victim, [secret]) as [api]:
             paths = [first.directory.name, second.directory.name, outside, __file__, BINARY, "/etc/shadow", "/run"]
-            read_only = ["/", "/var/task", "/var/task/app.py", "/opt", "/usr", "/etc", "/dev/shm", sys.prefix]
+            read_only = ["/", "/var/task", "/var/task/app.py", "/opt", "/usr", "/etc", "/dev/shm", os.__file__]
             found = hostile.call({"api": api, "paths": paths, "read_only": read_only})
             texts = found.pop("texts")
             equal(found, {"visible": [], "writable": [], "answers": False, "mounts": False})
@@ -208,8 +208,11 @@ def a_runner_says_that_it_has_no_sandbox(cluster):
                 assert any("has no sandbox" in line and "no namespaces here" in line for line in plain.stderr)
                 until("the warning", lambda: "no namespaces here" in listing(admin))
                 survives_an_empty_tmp(admin)
-            finally:
                 plain.terminate()
+                log = plain.communicate(timeout=PATIENCE_SECONDS)[1]
+                equal(plain.returncode, 0, log)
+            finally:
+                plain.kill()
 
 
 def survives_an_empty_tmp(admin):
