@@ -124,7 +124,7 @@ impl Process {
             _group: group,
             enclosure,
             starting: Some(command.as_std().get_program().into()),
-            output: Output::start(client, reader, logs)?,
+            output: Output::start(client, reader, logs, function.json_logs.clone())?,
             _directories: (code, home),
             host,
             function,
