@@ -242,7 +242,7 @@ def tell(command, node=0):
     input()
 
 
-def a_new_coordinator_cancels_old_calls_and_resumes_mappings():
+def a_new_coordinator_cancels_calls_without_tickets_and_resumes_mappings():
     function, sqs = Function(admin, "", Timeout=900), admin.client("sqs")
     url = sqs.create_queue(QueueName=unique("queue"), Attributes={"VisibilityTimeout": "900"})["QueueUrl"]
     arn = sqs.get_queue_attributes(QueueUrl=url, AttributeNames=["QueueArn"])["Attributes"]["QueueArn"]
@@ -282,5 +282,5 @@ checks = [
 ]
 list(pool.map(lambda check: check(), checks))
 every_node_forwards_a_large_event_and_result()
-a_new_coordinator_cancels_old_calls_and_resumes_mappings()
+a_new_coordinator_cancels_calls_without_tickets_and_resumes_mappings()
 assert not replies.FAULTS, replies.FAULTS
