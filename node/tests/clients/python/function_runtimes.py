@@ -229,7 +229,7 @@ def layers_and_exact_versions_need_no_sandbox():
     with tempfile.TemporaryDirectory() as directory:
         node = pathlib.Path(directory, "node")
         script(node, f'[ "$1" = -p ] && exec printf "version = 22\\nprogram = {node}"\nOLDER=yes exec {NODE}/bin/node "$@"')
-        with runner(PATH=f"{PATH}:{directory}", MILLRACE_SANDBOX="off"):
+        with runner(PATH=f"{directory}:{PATH}", MILLRACE_SANDBOX="off"):
             for function in consumers:
                 until("the new runner", lambda: not str(function.attempt({"Records": []})).startswith("An error"))
             for runtime, older in ("nodejs22.x", "yes"), ("nodejs26.x", None):
