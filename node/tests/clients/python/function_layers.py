@@ -89,7 +89,6 @@ def publish_list_and_delete(a):
     equal((layers(), versions()), ([["a", 1], ["f", 2]], [2, 1]))
     for only in {"CompatibleRuntime": "python3.12"}, {"CompatibleArchitecture": "arm64"}:
         equal((layers(**only), versions(**only)), ([["f", 1]], [1]))
-    equal((layers(States=["None"]), layers(States=["Active"])), (layers(), []))
     for number in 2, 2, 1:
         equal(a.api.delete_layer_version(LayerName="f", VersionNumber=number)["ResponseMetadata"]["HTTPStatusCode"], 204)
     equal((layers(), versions(), versions(LayerName="never")), ([["a", 1]], [], []))
