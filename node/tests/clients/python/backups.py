@@ -440,6 +440,7 @@ def layers_keep_their_code_and_their_numbers():
         location = api.get_layer_version(LayerName="shared", VersionNumber=1)["Content"]["Location"]
         with urllib.request.urlopen(location, timeout=TIMEOUT) as reply:
             equal(reply.read(), content["ZipFile"])
+        Command("cluster", "resume", f"--server={new.peer}").ends()
         equal(api.publish_layer_version(LayerName="shared", Content=content)["Version"], 3)
 
 
