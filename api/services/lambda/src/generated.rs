@@ -33,6 +33,7 @@ protocol::operations! {
     GetLayerVersion { on_resource: false, has_result: true, members: &[] }
     GetLayerVersionByArn { on_resource: false, has_result: true, members: &[] }
     GetPolicy { on_resource: false, has_result: true, members: &[] }
+    GetRunnerStatus { on_resource: false, has_result: true, members: &[] }
     Invoke { on_resource: false, has_result: true, members: &[] }
     ListAliases { on_resource: false, has_result: true, members: &[] }
     ListEventSourceMappings { on_resource: false, has_result: true, members: &[] }
@@ -188,6 +189,12 @@ pub(crate) const ROUTES: &[protocol::Route] = &[
         output: &[],
     },
     protocol::Route {
+        operation: "GetRunnerStatus", method: "GET", path: "/millrace/runners/status",
+        status: 200, body_bytes_max: None,
+        input: &[],
+        output: &[],
+    },
+    protocol::Route {
         operation: "Invoke", method: "POST", path: "/2015-03-31/functions/{FunctionName}/invocations",
         status: 200, body_bytes_max: Some(6291456),
         input: &[protocol::Binding { member: "InvocationType", place: protocol::Place::Header("x-amz-invocation-type"), kind: protocol::BoundType::Text }, protocol::Binding { member: "LogType", place: protocol::Place::Header("x-amz-log-type"), kind: protocol::BoundType::Text }, protocol::Binding { member: "ClientContext", place: protocol::Place::Header("x-amz-client-context"), kind: protocol::BoundType::Text }, protocol::Binding { member: "DurableExecutionName", place: protocol::Place::Header("x-amz-durable-execution-name"), kind: protocol::BoundType::Text }, protocol::Binding { member: "Payload", place: protocol::Place::Payload, kind: protocol::BoundType::Text }, protocol::Binding { member: "Qualifier", place: protocol::Place::Query("Qualifier"), kind: protocol::BoundType::Text }, protocol::Binding { member: "TenantId", place: protocol::Place::Header("x-amz-tenant-id"), kind: protocol::BoundType::Text }],
@@ -243,7 +250,7 @@ pub(crate) const ROUTES: &[protocol::Route] = &[
     },
     protocol::Route {
         operation: "PollInvocations", method: "POST", path: "/2026-12-01/runner/poll",
-        status: 200, body_bytes_max: Some(262144),
+        status: 200, body_bytes_max: Some(4456448),
         input: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
         output: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
     },
@@ -291,7 +298,7 @@ pub(crate) const ROUTES: &[protocol::Route] = &[
     },
     protocol::Route {
         operation: "ReportInvocation", method: "POST", path: "/2026-12-01/runner/report",
-        status: 200, body_bytes_max: Some(9437184),
+        status: 200, body_bytes_max: Some(10485760),
         input: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
         output: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
     },
@@ -366,6 +373,7 @@ macro_rules! with_handlers {
             GetLayerVersion => get_layer_version,
             GetLayerVersionByArn => get_layer_version_by_arn,
             GetPolicy => get_policy,
+            GetRunnerStatus => get_runner_status,
             Invoke => invoke,
             ListAliases => list_aliases,
             ListEventSourceMappings => list_event_source_mappings,
@@ -1493,6 +1501,24 @@ pub struct GetPolicyResponse {
     pub policy: Option<String>,
     #[serde(rename = "RevisionId", skip_serializing_if = "Option::is_none")]
     pub revision_id: Option<String>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct GetRunnerStatusOutput {
+    #[serde(rename = "Unsandboxed")]
+    pub unsandboxed: Vec<String>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct GetRunnerStatusRequest {
+}
+
+impl validation::Validate for GetRunnerStatusRequest {
+    type Unchecked = unchecked::GetRunnerStatusRequest;
+
+    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+        Some(Self {  })
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -2948,6 +2974,24 @@ impl validation::FromRequest for GetPolicyRequest {
     }
 }
 
+pub type GetRunnerStatusInput = GetRunnerStatusRequest;
+
+impl validation::Request for GetRunnerStatusRequest {
+    const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
+}
+
+impl validation::FromRequest for GetRunnerStatusRequest {
+    type Request = Self;
+
+    fn parse(request: Self, _: &api_wire::sigv4::Caller) -> Result<Self, api_wire::error::ApiError> {
+        Ok(request)
+    }
+
+    fn arn<'a>(&'a self, _: &'a api_wire::sigv4::Caller) -> Option<api_wire::arn::Arn<'a>> {
+        None
+    }
+}
+
 pub type InvokeInput = InvocationRequest;
 
 pub type InvokeOutput = InvocationResponse;
@@ -3780,6 +3824,10 @@ pub mod unchecked {
         pub function_name: Option<String>,
         #[serde(rename = "Qualifier")]
         pub qualifier: Option<String>,
+    }
+
+    #[derive(Default, Deserialize)]
+    pub struct GetRunnerStatusRequest {
     }
 
     #[derive(Default, Deserialize)]

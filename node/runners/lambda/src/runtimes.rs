@@ -13,6 +13,7 @@ use tokio::process::Command;
 use tokio::time::{sleep, timeout};
 
 use crate::failure::Failure;
+use crate::frames::WITH_CHANNEL;
 
 const SEARCHES: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(8));
 const PROBE_TIMEOUT: Duration = Duration::from_secs(30);
@@ -77,6 +78,13 @@ impl Runtimes {
         (found, missing)
     }
 
+    /// The installations that a sandbox must show. A virtual environment links to another one.
+    pub(crate) fn directories(&self) -> Vec<PathBuf> {
+        let programs = self.python.get().into_iter().chain(self.node.get());
+        let programs = programs.flat_map(|path| [Some(path.clone()), path.canonicalize().ok()]);
+        programs.filter_map(|path| Some(path?.parent()?.parent()?.to_owned())).collect()
+    }
+
     /// The command for a function whose code is in `root`.
     pub(crate) fn command(&self, function: &Environment, root: &Path) -> Result<Command, Failure> {
         let (runtime, handler) = (&function.runtime, function.handler.as_str());
@@ -88,7 +96,14 @@ impl Runtimes {
         };
         let program =
             program.ok_or_else(|| Failure::Runner(format!("{runtime} is not installed")))?;
-        let mut command = self.clean_command(program);
+        // As on AWS, only the managed runtimes have the channel for log frames.
+        let mut command = if family(runtime) == "provided" {
+            self.clean_command(program)
+        } else {
+            let mut shell = self.clean_command(Path::new(WITH_CHANNEL[0]));
+            shell.args(&WITH_CHANNEL[1..]).arg(program);
+            shell
+        };
         command.args(arguments).current_dir(root);
         Ok(command)
     }

@@ -22,6 +22,8 @@ node_core::permissions! { Lambda, |context, input|
     CreateFunctionInput => create(context, input);
     ListFunctionsInput, ListLayersInput
         => context.authorize(&context.action(), &Target::any(), &Keys::default());
+    GetRunnerStatusInput
+        => context.authorize("lambda:ListFunctions", &Target::any(), &Keys::default());
     UpdateFunctionConfigurationInput => {
         check_function(context, &context.action(), &input.function_name, &Keys::default())?;
         use_layers(context, &input.function_name, &input.layers)?;

@@ -1,6 +1,7 @@
 //! What a coordinator gives to the poller of one mapping or event queue.
 
-use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use node_core::service::Backend;
@@ -10,17 +11,22 @@ use tokio_util::sync::CancellationToken;
 
 use crate::Lambda;
 use crate::function::FunctionName;
-use crate::invoker::{Call, Outcome, Term};
+use crate::invoker::{Call, Detached, Outcome, Term};
 
 /// The time that a retired poller has to record the outcome of its last invocation.
-const SETTLE: Duration = Duration::from_secs(2);
+pub(crate) const SETTLE: Duration = Duration::from_secs(2);
 
 pub(crate) struct Task {
     pub(crate) lambda: Lambda,
     pub(crate) backend: Backend,
     /// Bounds the payloads of all pollers of this node.
     pub(crate) budget: Arc<Budget>,
-    term: Arc<Term>,
+    /// The number of batches that a queue's poller runs.
+    pub(crate) batches: AtomicUsize,
+    /// Cancelled when another poller of the same mapping starts beside this one.
+    pub(crate) replaced: CancellationToken,
+    predecessors: Vec<Weak<Task>>,
+    pub(crate) term: Arc<Term>,
     retired: CancellationToken,
     /// Each invocation holds it for reading.
     invoking: RwLock<()>,
@@ -32,9 +38,11 @@ impl Task {
         backend: Backend,
         budget: Arc<Budget>,
         term: Arc<Term>,
+        predecessors: Vec<Weak<Task>>,
     ) -> Task {
-        let (retired, invoking) = Default::default();
-        Task { lambda, backend, budget, term, retired, invoking }
+        predecessors.iter().filter_map(Weak::upgrade).for_each(|task| task.replaced.cancel());
+        let (batches, replaced, retired, invoking) = Default::default();
+        Task { lambda, backend, budget, batches, replaced, predecessors, term, retired, invoking }
     }
 
     /// Runs a function of this coordinator. Never returns if the task was retired before.
@@ -45,11 +53,23 @@ impl Task {
         Box::pin(self.lambda.invoker.invoke_in(&self.term, call)).await
     }
 
+    /// Waits for an invocation that an earlier coordinator started.
+    pub(crate) async fn follow(&self, adopted: &Detached) -> Outcome {
+        let _invoking = self.invoking.read().await;
+        self.lambda.invoker.follow(adopted).await
+    }
+
     /// See [`Term::ready`]. Never returns if the task is retired.
     pub(crate) async fn ready(&self, function: &FunctionName) -> Result<(), String> {
         let ready = self.term.ready(function).await;
         self.halt_if_retired().await;
         ready.map_err(|obstacle| obstacle.to_string())
+    }
+
+    /// The batches that earlier pollers of the mapping still run.
+    pub(crate) fn inherited_batches(&self) -> usize {
+        let earlier = self.predecessors.iter().filter_map(Weak::upgrade);
+        earlier.map(|task| task.batches.load(Ordering::Relaxed)).sum()
     }
 
     /// Lets running invocations finish, and starts no more.

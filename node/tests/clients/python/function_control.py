@@ -25,7 +25,7 @@ from function_accounts import Account, F, check, conflict, content, denied, inva
 from functions import Runner, archive, role, until
 from identities import REGION, allow, deny, root, unique
 
-RUNNER_OPERATIONS = {"PollInvocations", "ReportInvocation", "PutFunctionLogs", "ReadFunctionCode"}
+RUNNER_OPERATIONS = {"PollInvocations", "ReportInvocation", "PutFunctionLogs", "ReadFunctionCode", "GetRunnerStatus"}
 
 
 @check

@@ -3,6 +3,7 @@
 //! An idle poller makes one long poll that takes no message. So it holds no memory, it can be
 //! cancelled at any time, and its queue is parked.
 
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -16,8 +17,10 @@ use raft::command::queue::{QueueAnswer, QueueCommand, QueueOp, QueueReply, Recei
 use raft::env::Backoff;
 use tokio::time::{Instant, sleep_until};
 
+use crate::invoker::Detached;
 use crate::task::Task;
 
+mod inheritance;
 mod lease;
 
 pub(crate) use lease::Lease;
@@ -52,6 +55,12 @@ pub(crate) trait Consumer {
     /// Takes the messages that are there, if any. It ends soon once the task is retired.
     async fn take(&self) -> Result<Option<Self::Batch>, String>;
 
+    /// The owner of its invocations' tickets.
+    fn owner(&self) -> String;
+
+    /// Holds the messages of an adopted invocation again. `None` cancels it.
+    async fn resume(&self, adopted: Detached) -> Option<Self::Batch>;
+
     /// Whether more messages are likely to follow.
     fn is_full(batch: &Self::Batch) -> bool;
 
@@ -70,17 +79,23 @@ pub(crate) enum Verdict {
     NotRun,
 }
 
-/// Runs until the task is retired and all batches have ended.
-pub(crate) async fn run<C: Consumer>(task: &Task, consumer: &C) {
+/// Runs until the task is retired and all batches have ended. It receives nothing before `start`.
+pub(crate) async fn run<C: Consumer>(task: &Task, consumer: &C, start: Instant) {
+    let (mut inheriting, mut is_open) = (FuturesUnordered::new(), false);
+    inheriting.push(inheritance::next(task, consumer, Some(start)));
     let (mut taking, mut running) = (FuturesUnordered::new(), FuturesUnordered::new());
     let (mut limit, mut receives) = (CONCURRENCY_FIRST, 1);
     let (mut pause, mut resume_at, mut grow_at) = (Duration::ZERO, Instant::now(), Instant::now());
     loop {
-        let max = match is_retired(task) {
-            true => 0,
+        task.batches.store(running.len(), Ordering::Relaxed);
+        let is_active = !is_retired(task);
+        let max = if !is_active || !is_open {
+            0
+        } else if task.budget.is_scarce() {
             // The rest of the budget is for the first batches of other pollers.
-            false if task.budget.is_scarce() => 1,
-            false => consumer.concurrency_max().max(1) as usize,
+            1
+        } else {
+            (consumer.concurrency_max().max(1) as usize).saturating_sub(task.inherited_batches())
         };
         while taking.len() < receives && taking.len() + running.len() < limit.min(max) {
             taking.push(next_batch(task, consumer, resume_at, receives));
@@ -96,6 +111,13 @@ pub(crate) async fn run<C: Consumer>(task: &Task, consumer: &C) {
                 };
                 resume_at = Instant::now() + pause;
             }
+            Some(inherited) = inheriting.next() => if let Some((batches, start)) = inherited {
+                for batch in batches {
+                    running.push(consumer.process(batch));
+                }
+                is_open = start.is_none();
+                inheriting.push(inheritance::next(task, consumer, start));
+            },
             Some(taken) = taking.next() => {
                 let is_full = matches!(&taken, Ok(Some(batch)) if C::is_full(batch));
                 match taken {
@@ -112,7 +134,7 @@ pub(crate) async fn run<C: Consumer>(task: &Task, consumer: &C) {
             () = sleep_until(grow_at.max(resume_at)), if limit < max && taking.len() < receives => {
                 (limit, grow_at) = (limit + 1, Instant::now() + GROWTH_INTERVAL);
             }
-            () = tokio::time::sleep(RECHECK), if taking.is_empty() && max > 0 => {}
+            () = tokio::time::sleep(RECHECK), if taking.is_empty() && is_active => {}
             else => return,
         }
     }

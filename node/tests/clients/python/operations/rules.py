@@ -44,6 +44,7 @@ _ACTIONS = {
     "lambda:CreateFunction": ["lambda:CreateFunction", ("iam:PassRole", "Role")],
     "lambda:GetEventSourceMappingStatus": ["lambda:GetEventSourceMapping"],
     "lambda:GetLayerVersionByArn": ["lambda:GetLayerVersion"],
+    "lambda:GetRunnerStatus": ["lambda:ListFunctions"],
     "lambda:Invoke": ["lambda:InvokeFunction"],
     "glue:DeleteDatabase": ["glue:DeleteDatabase", ("glue:DeleteDatabase", "TablesArn")],
     "dynamodb:TransactGetItems": ["dynamodb:GetItem"],

@@ -11,10 +11,12 @@ use api_lambda::runner::PAYLOAD_BYTES_MAX;
 use api_sqs::receipt::ReceiptHandle;
 use api_wire::arn::Arn;
 use bytes::Bytes;
-use futures::future::join_all;
+use futures::future::{Either, join_all};
+use http::Extensions;
 use node_core::access::Requester;
 use node_core::service::{CallInput, InternalCall};
 use node_core::workers::frame::Held;
+use node_sqs::handover::Handover;
 use node_sqs::view::QueueView;
 use raft::command::queue::Receipt;
 use raft::planted::{Bug, planted};
@@ -28,7 +30,7 @@ use super::status::Reporter;
 use crate::counters::Fate;
 use crate::destinations::Role;
 use crate::function::{self, FunctionName};
-use crate::invoker::{Call, Outcome};
+use crate::invoker::{Call, Claim, Detached, Outcome, Ticket, convert, fingerprint};
 use crate::polling::{
     self, CONCURRENCY_MAX, Consumer, EMPTY_PAUSE, LONG_POLL, Lease, Verdict, has_message,
     is_retired, unless_retired,
@@ -37,7 +39,7 @@ use crate::task::Task;
 
 mod message;
 
-use message::{Item, Received};
+use message::Item;
 
 /// SQS's limit on the messages of one receive or delete.
 const ENTRIES_MAX: usize = 10;
@@ -46,15 +48,13 @@ const DELETES_AT_ONCE: usize = 16;
 const BATCHES_PER_POLLER: u32 = 10;
 /// Room for the members of a record other than its body.
 const METADATA_BYTES: usize = 2 << 10;
-/// Other tasks get a turn between the messages of a larger receive.
-const YIELD_BYTES: usize = 256 << 10;
 /// The source of lag for a failed batch. It counts until another batch ends or a poll is empty.
 const FAILED_BATCH: u64 = u64::MAX;
 const EVENT_START: &[u8] = br#"{"Records":["#;
 const EVENT_END: &[u8] = b"]}";
 
 /// Runs a mapping until its task is retired.
-pub(crate) async fn run(task: &Task, mapping: &Mapping) {
+pub(crate) async fn run(task: &Task, mapping: &Mapping, start: Instant) {
     let function = FunctionName::from_arn(&mapping.function_arn);
     let (Some(function), Some(source), Source::Queue(settings)) =
         (function, Arn::parse(&mapping.source_arn), &mapping.source)
@@ -70,14 +70,21 @@ pub(crate) async fn run(task: &Task, mapping: &Mapping) {
         source,
         service: Requester::service("lambda.amazonaws.com", &mapping.function_arn),
         concurrency_max: limits.fold(CONCURRENCY_MAX, u32::min),
-        filters: mapping.filters(),
+        encoding: Arc::new((mapping.clone(), mapping.filters())),
         status: Reporter::default(),
         batches: AtomicU64::new(0),
     };
+    let publishing = async {
+        // Only the newest poller stores the status, or an old lag could stay there.
+        task.replaced
+            .run_until_cancelled(poller.status.publish(&task.backend, &mapping.uuid))
+            .await;
+        std::future::pending::<()>().await;
+    };
     tokio::select! {
         biased;
-        () = polling::run(task, &poller) => {}
-        () = poller.status.publish(&task.backend, &mapping.uuid) => {}
+        () = polling::run(task, &poller, start) => {}
+        () = publishing => {}
     }
 }
 
@@ -89,7 +96,8 @@ struct Poller<'a> {
     /// The consumer that a queue's diagnosis shows while the poller waits.
     service: Requester,
     concurrency_max: u32,
-    filters: Filters,
+    /// What another thread needs to encode messages.
+    encoding: Arc<(Mapping, Filters)>,
     status: Reporter,
     /// Numbers the batches from 1, each as a source of lag. Source 0 is the wait for the function.
     batches: AtomicU64,
@@ -103,6 +111,8 @@ struct Batch<'a> {
     items: Vec<Item>,
     memory: Vec<Held>,
     is_full: bool,
+    /// Set if an earlier coordinator has started the function.
+    adopted: Option<Detached>,
 }
 
 impl<'a> Consumer for Poller<'a> {
@@ -143,6 +153,26 @@ impl<'a> Consumer for Poller<'a> {
             self.report(&problem);
         }
         Ok(Some(batch))
+    }
+
+    fn owner(&self) -> String {
+        format!("mapping {}", self.mapping.uuid)
+    }
+
+    async fn resume(&self, adopted: Detached) -> Option<Batch<'a>> {
+        let (mut batch, queue) = (self.empty_batch().ok()?, self.queue().ok()?);
+        batch.items = adopted.details()?;
+        for item in &batch.items {
+            hold(&mut batch.lease, &queue, &item.handle);
+        }
+        if !batch.lease.hide(batch.lease.visibility).await && self.mapping.is_fifo() {
+            // Its groups were unlocked meanwhile.
+            drop(adopted);
+            batch.lease.undo(batch.lease.visibility).await;
+            return None;
+        }
+        batch.adopted = Some(adopted);
+        Some(batch)
     }
 
     fn is_full(batch: &Batch<'a>) -> bool {
@@ -208,6 +238,7 @@ impl<'a> Poller<'a> {
             items: Vec::new(),
             memory: Vec::new(),
             is_full: false,
+            adopted: None,
         })
     }
 
@@ -246,36 +277,32 @@ impl<'a> Poller<'a> {
             "MessageSystemAttributeNames": ["All"],
             "MessageAttributeNames": ["All"],
         });
-        let output = self.call(&batch.session, "ReceiveMessage", input).await?;
-        let Received { messages } = serde_json::from_slice(&output).map_err(|e| e.to_string())?;
+        let (received, encoding) = (Handover::default(), self.encoding.clone());
+        self.call(&batch.session, "ReceiveMessage", input, Some(received.clone())).await?;
+        let cost = encoding.1.cost(received.bytes());
+        let messages = convert(cost, move || message::encode(&received, &encoding.0, &encoding.1));
+        let messages = messages.await.ok_or("The node is stopping.")?.map_err(|e| e.to_string())?;
         let (queue, count, bytes_before) = (self.queue()?, messages.len(), batch.event.len());
         let (mut filtered, mut surplus) =
             (Vec::new(), Lease::new(&self.task.backend, Duration::ZERO));
-        for mut message in messages {
-            if output.len() > YIELD_BYTES {
-                tokio::task::yield_now().await;
-            }
-            message.complete(self.mapping);
-            let body = message.body.as_bytes();
-            if !self.filters.is_empty() && !self.filters.matches(&json!(message), "body", body) {
-                filtered.push(message.into_item());
+        for (item, record) in messages {
+            let Some(record) = record else {
+                filtered.push(item);
                 continue;
-            }
-            let record = serde_json::to_vec(&message).map_err(|error| error.to_string())?;
+            };
             if !batch.items.is_empty() {
                 batch.is_full |=
                     batch.event.len() + record.len() + EVENT_END.len() >= PAYLOAD_BYTES_MAX;
                 if batch.is_full {
-                    hold(&mut surplus, &queue, &message.receipt_handle);
+                    hold(&mut surplus, &queue, &item.handle);
                     continue;
                 }
                 batch.event.push(b',');
             }
-            hold(&mut batch.lease, &queue, &message.receipt_handle);
+            hold(&mut batch.lease, &queue, &item.handle);
             batch.event.extend(record);
-            batch.items.push(message.into_item());
+            batch.items.push(item);
         }
-        drop(output);
         memory.keep(batch.event.len() - bytes_before);
         batch.memory.push(memory);
         batch.is_full |= batch.items.len() >= size;
@@ -288,13 +315,16 @@ impl<'a> Poller<'a> {
     /// Invokes the function, and deletes the messages that succeeded.
     async fn deliver(&self, mut batch: Batch<'a>) -> Verdict {
         let (task, lease, size) = (self.task, &mut batch.lease, batch.items.len());
-        if !lease.renew().await || is_retired(task) {
+        let adopted = batch.adopted.as_ref();
+        if adopted.is_none() && (!lease.renew().await || is_retired(task)) {
             lease.undo(Duration::ZERO).await;
             return Verdict::NotRun;
         }
-        batch.event.extend(EVENT_END);
-        let invoking =
-            task.invoke(Call::new(&task.backend, self.function.clone(), batch.event.into()));
+        let claim = Claim::default();
+        let invoking = match adopted {
+            Some(adopted) => Either::Left(task.follow(adopted)),
+            None => Either::Right(task.invoke(self.invocation(batch.event, &batch.items, &claim))),
+        };
         let outcome = match self.mapping.is_fifo() {
             false => lease.during(invoking).await,
             // The call is cancelled, or it could run beside later messages of its groups.
@@ -306,13 +336,15 @@ impl<'a> Poller<'a> {
         };
         let succeeded = match &outcome {
             Outcome::Succeeded(ran) => self.succeeded(batch.items, &ran.payload),
-            Outcome::Failed(_) | Outcome::Lost(_) => Err(outcome.to_string()),
+            Outcome::Failed(_) | Outcome::Lost(_) | Outcome::Moved => Err(outcome.to_string()),
             Outcome::Throttled(_)
             | Outcome::Missing
             | Outcome::NotRun(_)
             | Outcome::RunnerFault(_) => {
                 self.status.failed(&outcome);
-                lease.undo(Duration::ZERO).await;
+                // The earlier coordinator may have started a retry, which has the same receipts.
+                let may_run = adopted.is_some() && self.mapping.is_fifo();
+                lease.undo(if may_run { lease.visibility } else { Duration::ZERO }).await;
                 return Verdict::NotRun;
             }
         };
@@ -326,6 +358,16 @@ impl<'a> Poller<'a> {
         self.count(Fate::Failed, size - done.len());
         self.delete(&batch.session, done).await;
         succeeded.map_or(Verdict::Failed, |_| Verdict::Done)
+    }
+
+    fn invocation(&self, mut event: Vec<u8>, items: &[Item], claim: &Claim) -> Call {
+        event.extend(EVENT_END);
+        Call {
+            ticket: Ticket::new(self.owner(), &items).ordered(self.mapping.is_fifo()),
+            items: items.iter().map(|item| fingerprint((&self.mapping.uuid, &item.id))).collect(),
+            claim: claim.clone(),
+            ..Call::new(&self.task.backend, self.function.clone(), event.into())
+        }
     }
 
     /// The items that a response allows to delete. In a FIFO queue, none follows a failed message
@@ -354,7 +396,8 @@ impl<'a> Poller<'a> {
             let mut calls = Vec::new();
             for chunk in round.chunks(ENTRIES_MAX) {
                 let entries = Vec::from_iter(chunk.iter().enumerate().map(entry));
-                calls.push(self.call(session, "DeleteMessageBatch", json!({"Entries": entries})));
+                let input = json!({"Entries": entries});
+                calls.push(self.call(session, "DeleteMessageBatch", input, None));
             }
             for output in join_all(calls).await {
                 let output: Value = match output {
@@ -373,11 +416,17 @@ impl<'a> Poller<'a> {
         who: &Requester,
         operation: &str,
         mut body: Value,
+        handover: Option<Handover>,
     ) -> Result<Bytes, String> {
         body["QueueUrl"] = self.source.resource.into();
         let input = CallInput::Json { target: &format!("AmazonSQS.{operation}"), body: &body };
         let call = InternalCall { who, resource: self.source, input, key: None };
-        self.task.backend.call(call).await.map_err(|error| format!("{operation} failed: {error}"))
+        let mut extensions = Extensions::new();
+        if let Some(handover) = handover {
+            extensions.insert(handover);
+        }
+        let output = self.task.backend.call_with(call, extensions).await;
+        output.map_err(|error| format!("{operation} failed: {error}"))
     }
 
     fn count(&self, fate: Fate, messages: usize) {
