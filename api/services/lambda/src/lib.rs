@@ -12,6 +12,7 @@ mod generated;
 mod patterns;
 pub mod room;
 pub mod runner;
+pub mod runtimes;
 
 pub use generated::*;
 

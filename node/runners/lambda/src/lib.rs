@@ -17,6 +17,8 @@ mod code;
 mod config;
 mod custody;
 pub mod directory;
+pub mod download;
+mod endpoint;
 pub mod failover;
 mod failure;
 mod frames;
@@ -33,6 +35,7 @@ mod system_log;
 mod unzip;
 
 pub use config::{Config, Flags};
+pub use runtimes::install::{InstallFlags, install};
 pub use sandbox::SandboxMode;
 
 /// Runs functions until `stop`, and then until their invocations end or the grace period does.

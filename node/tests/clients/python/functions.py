@@ -114,6 +114,7 @@ class Runner:
             # No test depends on the machine's memory.
             "MILLRACE_MAX_MEMORY_MB": "65536",
             "PATH": f"{os.path.dirname(sys.executable)}:/usr/bin:/bin",
+            "MILLRACE_RUNTIMES_HOME": "/absent",
             "TMPDIR": self.directory.name,
             **variables,
         }
