@@ -48,7 +48,7 @@ pub fn framing_of<O: Operation>(table: &'static [Entry<O>], head: &Parts) -> Fra
 pub fn body_bytes_max<O: Operation>(table: &'static [Entry<O>], head: &Parts) -> Option<usize> {
     let path = Some(head.uri.path()).filter(|path| *path != "/")?;
     let framing = Some(framing_of(table, head)).filter(|it| it.codec == Codec::RestJson)?;
-    framing.service.route(&head.method, path)?.0.body_bytes_max
+    framing.service.route(&head.method, path, head.uri.query())?.0.body_bytes_max
 }
 
 /// Determines the requested operation. The body is not parsed unless it is a form.
@@ -135,7 +135,9 @@ fn find<O>(
         let version = action.and_then(|_| request.parameter("Version"));
         named(|service| service.version, version.as_deref())
     };
-    let has_route = |entry: &&Entry<O>| entry.service.route(request.method, request.path).is_some();
+    let has_route = |entry: &&Entry<O>| {
+        entry.service.route(request.method, request.path, request.url_query).is_some()
+    };
     let has_action = |entry: &&Entry<O>| action.and_then(|name| entry.named(name)).is_some();
     let prefix = request.target.and_then(|target| target.split_once('.'));
     let prefix = prefix.or_else(|| request.rpc()).map(|(prefix, _)| prefix);
@@ -250,7 +252,8 @@ fn query_operation<O: Operation>(
 /// The operation of a method and a path.
 fn rest_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found<O> {
     let found = entry.and_then(|entry| {
-        let (route, mut members) = entry.service.route(request.method, request.path)?;
+        let (route, mut members) =
+            entry.service.route(request.method, request.path, request.url_query)?;
         members.extend(route.bound(request.url_query, request.headers));
         Some((entry.named(route.operation)?, OutsideBody::BoundMembers(route, members)))
     });

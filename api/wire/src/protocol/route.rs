@@ -15,7 +15,7 @@ pub struct Route {
     /// Its HTTP method.
     pub method: &'static str,
     /// The path, such as `/functions/{FunctionName}/policy`. Braces name the member that a segment
-    /// is bound to.
+    /// is bound to. It may end with one fixed parameter, such as `?find=LayerVersion`.
     pub path: &'static str,
     /// The status of a success.
     pub status: u16,
@@ -69,11 +69,20 @@ pub(super) type BoundMembers = Vec<(&'static str, Value)>;
 
 impl Route {
     /// The members in a path, if it is the operation's. A slash at the end does not matter.
-    pub(super) fn labels(&self, method: &Method, path: &str) -> Option<BoundMembers> {
+    pub(super) fn labels(
+        &self,
+        method: &Method,
+        path: &str,
+        url_query: Option<&str>,
+    ) -> Option<BoundMembers> {
         (method == self.method).then_some(())?;
+        let (own_path, fixed) = self.path.split_once('?').unwrap_or((self.path, ""));
+        if !fixed.is_empty() && url_query?.split('&').all(|parameter| parameter != fixed) {
+            return None;
+        }
         let mut parts = path.trim_end_matches('/').split('/');
         let mut labels = BoundMembers::new();
-        for expected in self.path.trim_end_matches('/').split('/') {
+        for expected in own_path.trim_end_matches('/').split('/') {
             let part = parts.next()?;
             let label = expected.strip_prefix('{').and_then(|label| label.strip_suffix('}'));
             match label {

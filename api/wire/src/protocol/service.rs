@@ -92,14 +92,15 @@ impl Service {
         spoken.or_else(own).unwrap_or(Codec::AwsJson10)
     }
 
-    /// The operation at a path, and the members bound to the path.
+    /// The operation at a path, and the members bound to the path. The first match wins.
     pub(super) fn route(
         &self,
         method: &Method,
         path: &str,
+        url_query: Option<&str>,
     ) -> Option<(&'static Route, BoundMembers)> {
         let mut found = self.routes.iter();
-        found.find_map(|route| Some((route, route.labels(method, path)?)))
+        found.find_map(|route| Some((route, route.labels(method, path, url_query)?)))
     }
 }
 
