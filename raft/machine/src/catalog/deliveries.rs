@@ -119,7 +119,11 @@ mod tests {
         assert!(works(apply(catalog, listing(&function))));
         assert!(works(create(catalog, ResourceType::FunctionEvents)));
         assert!(!works(apply(catalog, CatalogOp::DeleteResource(code.clone()))));
+        let other = ResourceKey { name: "other".to_owned(), ..function.clone() };
+        assert!(works(apply(catalog, listing(&other))));
         assert!(works(apply(catalog, CatalogOp::DeleteResource(function))));
+        assert!(!works(apply(catalog, CatalogOp::DeleteResource(code.clone()))));
+        assert!(works(apply(catalog, CatalogOp::DeleteResource(other))));
         assert!(works(apply(catalog, CatalogOp::DeleteResource(code))));
         assert_eq!(catalog.as_catalog().unwrap().groups().count(), 0);
     }

@@ -45,11 +45,15 @@ impl Rules for Events {
     }
 }
 
-/// Whether `key` is code that its owner lists.
+/// Whether `key` is listed code. Any function in its account and region may list a layer's code.
 pub(super) fn is_code_in_use(records: &Records, key: &ResourceKey) -> bool {
-    key.code_owner()
-        .and_then(|owner| records.get(&owner))
-        .is_some_and(|owner| listed_code(&owner.attributes).any(|name| name == key.name))
+    let Some(owner) = key.code_owner() else { return false };
+    let first = ResourceKey { name: String::new(), ..owner };
+    let mut users = records.range(first.clone()..).take_while(|(user, _)| {
+        (user.resource_type, &user.account, &user.region)
+            == (first.resource_type, &first.account, &first.region)
+    });
+    users.any(|(_, user)| listed_code(&user.attributes).any(|name| name == key.name))
 }
 
 fn listed_code(attributes: &Attributes) -> impl Iterator<Item = &str> {
