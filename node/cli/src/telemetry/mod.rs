@@ -40,6 +40,8 @@ pub fn start(format: LogFormat, wrong: &mut ConfigErrors) {
     let logs = tracing_subscriber::fmt()
         .with_env_filter(filter)
         .with_ansi(has_colours)
+        // It would report a closed standard error on that same stream, which panics.
+        .log_internal_errors(false)
         .with_writer(std::io::stderr);
     match format {
         LogFormat::Text => logs.init(),
