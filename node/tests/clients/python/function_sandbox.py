@@ -131,12 +131,28 @@ def a_hostile_handler_reads_and_ends_nothing(cluster):
         with held(victim, [secret]) as [api]:
             paths = [first.directory.name, second.directory.name, outside, __file__, BINARY, "/etc/shadow", "/run"]
             read_only = ["/", "/var/task", "/var/task/app.py", "/opt", "/usr", "/etc", "/dev/shm", os.__file__]
+            read_only += ["/proc/sys/kernel/core_pattern", "/proc/self/oom_score_adj"]
             found = hostile.call({"api": api, "paths": paths, "read_only": read_only})
             texts = found.pop("texts")
             equal(found, {"visible": [], "writable": [], "answers": False, "mounts": False})
             assert "LD_DEBUG" in texts and not any(word in texts for word in (secret, admin.secret, BINARY, "watchdog"))
             assert not is_found(secret)
             equal(os.listdir(outside), [])
+
+
+@check
+def a_function_gets_no_descriptor_and_no_settings_of_the_runner(cluster):
+    admin = root(cluster.endpoints)
+    with tempfile.TemporaryDirectory() as home:
+        for name in "bin", "conf":
+            os.mkdir(f"{home}/{name}")
+        python = pathlib.Path(home, "bin/python3.10")
+        python.write_text(f"#!/bin/sh\nprintf 'version = 10\\nprogram = {python}\\nclient = True\\nprefix = {home}'")
+        python.chmod(0o755)
+        for number in 7, 42:
+            with runner(admin, PATH=f"{PATH}:{home}/bin", before=["bash", "-c", f'exec "$@" {number}<{home}/conf', "bash"]):
+                function = Function(admin, EVALUATE)
+                equal(function.call(f"os.path.isdir('/proc/self/fd/{number}'), os.listdir('{home}')"), [False, ["bin"]])
 
 
 @check

@@ -97,10 +97,10 @@ class Function:
 class Runner:
     """`millrace functions run` for all of the caller's endpoints. It needs MILLRACE_BINARY."""
 
-    def __init__(self, admin, *flags, user=None, **variables):
+    def __init__(self, admin, *flags, user=None, before=(), **variables):
         self.user = user
         self.directory = tempfile.TemporaryDirectory(ignore_cleanup_errors=True)
-        self.command = [os.environ["MILLRACE_BINARY"], "functions", "run", *flags]
+        self.command = [*before, os.environ["MILLRACE_BINARY"], "functions", "run", *flags]
         self.variables = {
             "AWS_ACCESS_KEY_ID": admin.key,
             "AWS_SECRET_ACCESS_KEY": admin.secret,

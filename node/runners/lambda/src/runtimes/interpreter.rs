@@ -23,7 +23,7 @@ const NODE_PROBE: &str = "`version = ${parseInt(process.versions.node)}
 program = ${process.execPath}
 prefix = ${path.resolve(process.execPath, '../..')}`";
 /// A prefix may be a home directory, so functions see only these parts of it.
-const PREFIX_PARTS: [&str; 5] = ["bin", "lib", "lib64", "conf", "pyvenv.cfg"];
+const PREFIX_PARTS: [&str; 4] = ["bin", "lib", "lib64", "pyvenv.cfg"];
 
 #[derive(Clone)]
 pub(super) struct Interpreter {
@@ -77,7 +77,11 @@ impl Interpreter {
         let version: u32 = version.first()?.parse().ok()?;
         let parts =
             prefixes.iter().flat_map(|it| PREFIX_PARTS.map(|part| Path::new(it).join(part)));
-        let paths = parts.chain([program.clone()]).filter(|path| path.exists()).collect();
+        let has_settings = language == Language::Java;
+        let settings =
+            prefixes.iter().filter(|_| has_settings).map(|it| Path::new(it).join("conf"));
+        let paths =
+            parts.chain(settings).chain([program.clone()]).filter(|path| path.exists()).collect();
         let has_own_client = values("client") == ["True"];
         let found = Interpreter { language, version, program, paths, has_own_client };
         (version >= language.version_min()).then_some(found)

@@ -49,6 +49,8 @@ pub enum SandboxMode {
 pub(crate) struct Sandbox {
     user: Option<u32>,
     ca_bundle: Option<PathBuf>,
+    /// What the runner's parent left open. A function could reach files through these descriptors.
+    inherited: Vec<u32>,
 }
 
 /// The sandbox of one process. Dropping it kills everything in it.
@@ -69,7 +71,7 @@ impl Sandbox {
         ca_bundle: Option<PathBuf>,
     ) -> anyhow::Result<Sandbox> {
         ensure!(cfg!(target_os = "linux"), "it needs Linux");
-        let sandbox = Sandbox { user, ca_bundle };
+        let sandbox = Sandbox { user, ca_bundle, inherited: inherited_descriptors()? };
         let group = ProcessGroup::start(0)?;
         let mounts = Mounts { task: directory, layers: None, tmp: directory, runtime: &[] };
         let mut command = Command::new("/bin/sh");
@@ -109,16 +111,22 @@ impl Sandbox {
             }
         }
         let (socket, launchers_end) = UnixStream::pair()?;
-        let mut launcher = Command::new("/bin/sh");
+        let closing = self.inherited.iter().map(|fd| format!("exec {fd}<&-; "));
+        let script = String::from_iter(closing) + LAUNCHER;
+        // Dash cannot close a descriptor above 9. Under the name `sh`, Bash reads no startup file.
+        let shell = if self.inherited.iter().all(|fd| *fd <= 9) { "/bin/sh" } else { "/bin/bash" };
+        let mut launcher = Command::new(shell);
+        launcher.arg0("sh");
         // With `env`, a missing program has an exit code, and a failed set-up has none.
-        launcher.args(["-c", LAUNCHER, "sh", "/usr/bin/env"]).arg(inner.get_program());
+        launcher.args(["-c", script.as_str(), "sh", "/usr/bin/env"]).arg(inner.get_program());
         launcher.args(inner.get_args()).stdin(OwnedFd::from(launchers_end)).kill_on_drop(true);
         launcher.env_clear().envs(std::env::var_os("PATH").map(|path| ("PATH", path)));
         if let Some(user) = self.user {
             launcher.uid(user).gid(user);
         }
         connect(&mut launcher);
-        let child = launcher.current_dir("/").spawn().map_err(io::Error::other)?;
+        let child = launcher.current_dir("/").spawn();
+        let child = child.map_err(|error| io::Error::other(format!("{shell}: {error}")))?;
         drop(launcher);
         Ok((child, Enclosure::open(socket, &options).map_err(io::Error::other)?))
     }
@@ -147,6 +155,19 @@ impl Enclosure {
             code => ExitStatus::from_raw(code << 8),
         })
     }
+}
+
+/// The descriptors beyond standard error that a child of this process gets.
+fn inherited_descriptors() -> io::Result<Vec<u32>> {
+    let is_inherited = |fd: &u32| {
+        let info = std::fs::read_to_string(format!("/proc/self/fdinfo/{fd}")).unwrap_or_default();
+        let flags = info.lines().find_map(|line| line.strip_prefix("flags:"));
+        let flags = flags.and_then(|octal| u32::from_str_radix(octal.trim(), 8).ok());
+        *fd > 2 && flags.is_some_and(|flags| flags & rustix::fs::OFlags::CLOEXEC.bits() == 0)
+    };
+    let entries = std::fs::read_dir("/proc/self/fdinfo")?.flatten();
+    let open = entries.filter_map(|entry| entry.file_name().to_str()?.parse::<u32>().ok());
+    Ok(open.filter(is_inherited).collect())
 }
 
 /// Reads a member of bubblewrap's next line of JSON.

@@ -38,6 +38,8 @@ impl Mounts<'_> {
 
     pub(super) fn add_to(&self, options: &mut Options, ca_bundle: Option<&Path>) -> io::Result<()> {
         options.add("--proc", &[&"/proc"])?;
+        // A function of root could set `kernel.core_pattern`, which runs a program on the host.
+        options.add("--remount-ro", &[&"/proc"])?;
         options.add("--dev", &[&"/dev"])?;
         options.add("--bind", &[&self.tmp, &TMP])?;
         options.add("--ro-bind", &[&self.task, &TASK])?;
