@@ -14,7 +14,7 @@ import tempfile
 import cluster as checks
 from cluster import check, equal, rejected
 from confined import confine
-from functions import EVALUATE, PATIENCE_SECONDS, Function, Runner, until
+from functions import EVALUATE, PATIENCE_SECONDS, Function, Runner, archive, until
 from identities import Caller, root, unique
 
 BINARY, DEV_PORT = os.environ["MILLRACE_BINARY"], int(os.environ["DEV_PORT"])
@@ -176,6 +176,19 @@ def limits_hold_in_a_sandbox(cluster):
             error = failing.invoke(event)["Payload"]
             assert error["errorType"] == kind and words in error["errorMessage"], error
         until("the child in a session of its own to end", lambda: not is_found("600.1"))
+
+
+@check
+def a_wide_layer_is_no_fault_of_the_runner(cluster):
+    admin = root(cluster.endpoints)
+    content = {"ZipFile": archive({str(number): "" for number in range(3100)})}
+    layer = admin.client("lambda").publish_layer_version(LayerName=unique("wide"), Content=content)
+    with runner(admin):
+        found = Function(admin, EVALUATE, Layers=[layer["LayerVersionArn"]]).invoke("len(os.listdir('/opt'))")["Payload"]
+        if any(os.path.realpath(path).startswith("/opt/") for path in (sys.prefix, sys.base_prefix)):
+            assert "more than 500 entries" in found["errorMessage"], found
+        else:
+            equal(found, 3100)
 
 
 @check

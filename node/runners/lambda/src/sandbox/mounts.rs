@@ -10,6 +10,8 @@ use super::Options;
 const TASK: &str = "/var/task";
 const LAYERS: &str = "/opt";
 const TMP: &str = "/tmp";
+/// Each mount slows the next one, and bubblewrap takes only 9,000 words of options.
+const LAYER_MOUNTS_MAX: usize = 500;
 
 /// Programs, libraries, and the description of the processors.
 const SYSTEM: &str = "/usr /bin /sbin /lib /lib32 /lib64 /nix/store /sys/devices/system/cpu";
@@ -77,10 +79,19 @@ impl Mounts<'_> {
         !has_home && !has_mounts && !self.tmp.starts_with(path)
     }
 
-    /// Each entry is mounted alone, because the host's interpreter can be in `/opt` too.
+    /// If an interpreter of the host is in `/opt` too, each entry is mounted alone.
     fn add_layers(&self, options: &mut Options, shown: &[PathBuf]) -> io::Result<()> {
+        let is_shared = shown.iter().any(|path| path.starts_with(LAYERS));
+        if let Some(layers) = self.layers.filter(|_| !is_shared) {
+            return options.add("--ro-bind", &[&layers, &LAYERS]);
+        }
         options.add("--dir", &[&LAYERS])?;
-        for entry in self.layers.map(read_dir).transpose()?.into_iter().flatten() {
+        let entries = self.layers.map(read_dir).transpose()?.into_iter().flatten();
+        for (index, entry) in entries.enumerate() {
+            if index == LAYER_MOUNTS_MAX {
+                let reason = format!("its layers put more than {index} entries directly in /opt");
+                return Err(io::Error::new(io::ErrorKind::InvalidInput, reason));
+            }
             let entry = entry?;
             let (source, place) = (entry.path(), Path::new(LAYERS).join(entry.file_name()));
             if shown.iter().any(|path| path.starts_with(&place)) {
