@@ -27,6 +27,8 @@ FROM docker.io/library/eclipse-temurin:21-jre AS jre
 FROM docker.io/library/python:3.13-slim-bookworm AS runner
 RUN apt-get update && apt-get install -y --no-install-recommends bubblewrap curl \
     && rm -rf /var/lib/apt/lists/*
+# Python's `getpass.getuser` and Node.js's `os.userInfo` fail for a user without a name.
+RUN useradd --uid 65532 millrace
 # Nothing goes to /opt, where functions have their layers.
 COPY --from=nodejs /usr/local/bin/node /usr/local/bin/
 COPY --from=nodejs /usr/local/lib/node_modules/npm /usr/local/lib/node_modules/npm

@@ -122,6 +122,8 @@ def java_consumes_a_queue(_):
         options = ["-J-XX:TieredStopAtLevel=1", "-proc:none", "--release", "17", "-cp", f"{jars}/*", "-d", classes]
         subprocess.run(["javac", *options, SOURCES / "App.java"], check=True)
         code = {"App.class": pathlib.Path(classes, "App.class").read_bytes()}
+    if JAVA.is_relative_to("/usr"):
+        code["lib/libz.so.1"] = "The system's library must come first."
     function, heap_mb, event = consume("java17", code, tree(jars, "java/lib"), Handler="App")
     assert 384 < heap_mb < 512, heap_mb
     equal(json.loads(event)["Copied"], 1)

@@ -159,7 +159,9 @@ def a_function_gets_no_descriptor_and_no_settings_of_the_runner(cluster):
 def limits_hold_in_a_sandbox(cluster):
     admin = root(cluster.endpoints)
     with runner(admin):
-        function = Function(admin, EVALUATE, MemorySize=128, Timeout=60)
+        # Templates often leave a variable empty instead of leaving it out.
+        no_wrapper = {"Variables": {"AWS_LAMBDA_EXEC_WRAPPER": ""}}
+        function = Function(admin, EVALUATE, MemorySize=128, Timeout=60, Environment=no_wrapper)
         equal(function.call("os.getcwd(), os.environ['LAMBDA_TASK_ROOT'], os.environ['TMPDIR']"), ["/var/task", "/var/task", "/tmp"])
         assert "assumed-role" in function.call("__import__('boto3').client('sts').get_caller_identity()['Arn']")
         hog = "os.fork() or (os.setsid(), os.fork() and os._exit(0), b'x' * (140 << 20), time.sleep(600)), time.sleep(600)"

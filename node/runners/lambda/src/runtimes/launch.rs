@@ -44,6 +44,7 @@ impl Runtimes {
         // A function may start any of the interpreters, as a `bootstrap` in Python does.
         let usable = self.usable.lock().clone();
         launch.directories.extend(usable.iter().flat_map(|it| it.paths.iter().cloned()));
+        let mut libraries = Vec::new();
         if family(&function.runtime) == "provided" {
             let has_own = at.task_on_host.join("bootstrap").exists();
             launch.program = at.layers.filter(|_| !has_own).unwrap_or(at.task).join("bootstrap");
@@ -60,9 +61,16 @@ impl Runtimes {
             launch.variables.insert("LAMBDA_RUNTIME_DIR".to_owned(), own_text);
             launch.directories.extend(own.exists().then_some(own));
             path = format!("{}:{path}", text(interpreter.program.parent().unwrap_or(at.task)));
+            // As on AWS, a function's libraries do not replace the system's. An interpreter outside
+            // /usr may have its own libraries, which the system's must not replace either.
+            if interpreter.program.starts_with("/usr") {
+                let debian = format!("/usr/lib/{}-linux-gnu", std::env::consts::ARCH);
+                libraries.push(format!("/usr/local/lib:{debian}:/usr/lib64:/usr/lib"));
+            }
             // As on AWS, only the managed runtimes have the channel for log frames.
             let mut words = Vec::from_iter(WITH_CHANNEL.map(str::to_owned));
-            words.extend(function.variables.get("AWS_LAMBDA_EXEC_WRAPPER").cloned());
+            let wrapper = function.variables.get("AWS_LAMBDA_EXEC_WRAPPER");
+            words.extend(wrapper.filter(|path| !path.is_empty()).cloned());
             words.push(text(&interpreter.program));
             words.append(&mut launch.arguments);
             launch.program = PathBuf::from(words.remove(0));
@@ -70,6 +78,9 @@ impl Runtimes {
         }
         launch.directories.sort();
         launch.directories.dedup();
+        libraries.push(format!("{0}:{0}/lib", at.task.display()));
+        libraries.extend(at.in_layers("lib"));
+        launch.suggest("LD_LIBRARY_PATH", &libraries.join(":"));
         launch.set_variables(function, at, path);
         Ok(launch)
     }
@@ -153,10 +164,7 @@ impl Launch {
     fn set_variables(&mut self, function: &Environment, at: &Places, path: String) {
         let (task, tmp) = (text(at.task), text(at.tmp));
         let programs = Vec::from_iter([path].into_iter().chain(at.in_layers("bin")));
-        let mut libraries = vec![task.clone(), format!("{task}/lib")];
-        libraries.extend(at.in_layers("lib"));
         self.suggest("PATH", &programs.join(":"));
-        self.suggest("LD_LIBRARY_PATH", &libraries.join(":"));
         self.suggest("HOME", &tmp);
         self.suggest("TMPDIR", &tmp);
         self.suggest("LANG", "C.UTF-8");
