@@ -156,6 +156,8 @@ impl Room {
             return self.free().holds(own + aside);
         }
         let for_others = (share.used - share.reserved).map(|used| used.div_ceil(GROWTH_FACTOR));
+        // A quarter of a few large processes is too little for a helper of the same size.
+        let for_others = if self.runs(demand) { for_others.zip(own, u32::max) } else { for_others };
         self.free().holds(own + aside + self.idle + spare.zip(for_others, u32::max))
     }
 

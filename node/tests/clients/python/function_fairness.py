@@ -154,6 +154,17 @@ def callers_do_not_starve_their_helper(_):
 
 
 @check
+def large_callers_leave_room_for_a_helper_of_their_size(_):
+    """A runner has memory for three of them."""
+    helper = Held(1, memory=300)
+    with Held(2, memory=300) as callers:
+        callers.consume(8)
+        callers.runs(4)
+        callers.is_throttled()
+        helper.call("quick")
+
+
+@check
 def a_reservation_keeps_processes_and_an_absurd_one_starves_nobody(_):
     """Half of each runner is reserved, in equal parts for both accounts. Other calls get 429."""
     with contextlib.ExitStack() as stack:
