@@ -26,7 +26,7 @@ use crate::counters::Fate;
 use crate::destinations::{self, Record, Role};
 use crate::events::{EVENT_BYTES_MAX, Event, EventQueue};
 use crate::function::{self, Function, FunctionName, Resolved};
-use crate::invoker::{Call, Claim, Detached, Outcome, Ran, Ticket, fingerprint};
+use crate::invoker::{Call, Claim, Detached, Outcome, Ran, START_WAIT, Ticket, fingerprint};
 use crate::lineage;
 use crate::meters::LAMBDA;
 use crate::polling::{
@@ -40,6 +40,8 @@ const RETRIES: u32 = 2;
 const AGE_SECONDS_MAX: u32 = 6 * 60 * 60;
 /// AWS's delays for an event that is throttled.
 const POSTPONED: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(300));
+/// For an event that has waited for room. It would lose its place in a further pause.
+const KEEP_PLACE: Next = Next::Postpone(Duration::ZERO);
 /// An event that no runner has runs again this long after its coordinator was lost.
 const VISIBILITY: Duration = Duration::from_secs(20);
 const ERROR_CHARS_MAX: usize = 1_024;
@@ -230,6 +232,7 @@ impl Poller<'_> {
         } else if is_new && age() >= age_max {
             (Condition::EventAgeExceeded, None)
         } else {
+            let began = Instant::now();
             let outcome = match source {
                 Source::Adopted(adopted) => task.follow(adopted).await,
                 Source::New(group, claim) => {
@@ -254,6 +257,7 @@ impl Poller<'_> {
                 Outcome::Failed(ran) if is_last => (Condition::RetriesExhausted, Some(ran)),
                 Outcome::Failed(_) if age() + delay < age_max => return Next::Retry(delay),
                 Outcome::Failed(ran) => (Condition::EventAgeExceeded, Some(ran)),
+                Outcome::Throttled(_) if began.elapsed() >= START_WAIT => return KEEP_PLACE,
                 _ => return postpone(),
             }
         };

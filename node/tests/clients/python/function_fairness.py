@@ -232,6 +232,24 @@ def a_large_function_gets_its_turn(_):
 
 
 @check
+def a_large_function_keeps_its_place_through_throttles(_):
+    """Each job of the backlog lasts longer than an invocation waits for room."""
+    with Held(0, memory=300) as backlog, Held(1, memory=1024) as large:
+        backlog.consume(12)
+        backlog.runs(4)
+        large.consume(1)
+
+        def has_started():
+            backlog.end_one()
+            backlog.send(1)
+            end = time.monotonic() + 12
+            until("a start or a throttle", lambda: large.running or time.monotonic() > end)
+            return large.running
+
+        until("the large function", has_started)
+
+
+@check
 def an_update_does_not_pause_a_mapping(_):
     """The job that was running before counts towards the new limit."""
     with Held(3) as function:

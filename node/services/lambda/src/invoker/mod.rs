@@ -43,7 +43,7 @@ pub(crate) use term::Term;
 use urls::Urls;
 
 /// How long an invocation waits for a runner or a URL that has room.
-const START_WAIT: Duration = Duration::from_secs(10);
+pub(crate) const START_WAIT: Duration = Duration::from_secs(10);
 /// The time for that wait, the download of the code and the start of a process together.
 const START_MAX: Duration = Duration::from_secs(120);
 /// The most coordinators that one invocation waits at.

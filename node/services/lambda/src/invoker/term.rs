@@ -277,7 +277,10 @@ impl Term {
                 Err(why) if is_late || (why.is_definite && have_all_polled) => {
                     Outcome::NotRun(why.reason)
                 }
-                Ok(()) if is_late => Outcome::Throttled(LIMIT_EXCEEDED.to_owned()),
+                Ok(()) if is_late => {
+                    jobs.keep_place(job, Instant::now());
+                    Outcome::Throttled(LIMIT_EXCEEDED.to_owned())
+                }
                 _ => continue,
             };
             // Under the same lock, or a runner could still get it.
@@ -293,7 +296,11 @@ impl Term {
             return Some(Work { term: self.id, ..Work::default() });
         }
         // A runner repeats its reports only after the answer to its tickets.
-        let wait = if poll.tickets.is_empty() { POLL_WAIT } else { Duration::ZERO };
+        let mut wait = if poll.tickets.is_empty() { POLL_WAIT } else { Duration::ZERO };
+        // A claim must be repeated, also while its function has no job.
+        if self.jobs.lock().next(&poll.runner, Instant::now()).is_some() {
+            wait = wait.min(REFRESH);
+        }
         for (id, ticket) in take(&mut poll.tickets) {
             self.adopt(&poll.runner, id, &ticket);
         }

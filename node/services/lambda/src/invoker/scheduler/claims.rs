@@ -1,6 +1,7 @@
 //! Which runners can serve a function, and what they should keep free for it.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use api_lambda::room::{Claims, Demand, Reservation, grant};
 use api_lambda::runner::{REFRESH, family};
@@ -8,7 +9,18 @@ use tokio::time::Instant;
 
 use super::{Runner, Scheduler};
 use crate::function::Resolved;
+use crate::invoker::START_WAIT;
 use crate::partitions::hash;
+
+/// How long a throttled function keeps its place. A poller tries again within about a second.
+const PLACE_KEPT: Duration = Duration::from_secs(3);
+
+/// A function's claim between a throttle and its next attempt.
+pub(super) struct Place {
+    needs: Needs,
+    pub(super) since: Instant,
+    pub(super) until: Instant,
+}
 
 /// What a function's version needs of a runner.
 #[derive(Clone)]
@@ -111,17 +123,42 @@ impl<T> Scheduler<T> {
 
     /// What a runner should keep free for this coordinator's functions.
     pub(crate) fn claims(&self, runner: &str, now: Instant) -> Claims {
-        let mut lines = Vec::from_iter(self.waiting.values());
-        lines.sort_by_key(|line| line.since);
-        let next = lines.into_iter().find_map(|line| {
-            let needs = &self.jobs.get(line.numbers.first()?)?.0.needs;
-            let runs = self.runners.values().any(|one| one.poll.room.runs(&needs.demand));
-            let waited_ms = now.duration_since(line.since).as_millis() as u64;
-            (!runs && self.eligible(needs).iter().any(|id| *id == runner))
-                .then(|| (needs.demand.clone(), waited_ms))
-        });
+        let next = self.next(runner, now);
         let reservations = self.reservations.get(runner).filter(|_| self.reserved.is_some());
         Claims { reservations: reservations.cloned(), next }
+    }
+
+    /// The function without an invocation that has waited longest for this runner, and for how many
+    /// milliseconds.
+    pub(crate) fn next(&self, runner: &str, now: Instant) -> Option<(Demand, u64)> {
+        let mut all = Vec::from_iter(self.places.values().map(|place| (place.since, &place.needs)));
+        for line in self.waiting.values() {
+            let first = line.numbers.first().and_then(|number| self.jobs.get(number));
+            all.extend(first.map(|(job, _)| (line.since, &job.needs)));
+        }
+        all.sort_by_key(|(since, _)| *since);
+        all.into_iter().find_map(|(since, needs)| {
+            let (waited, mut ids) = (now.duration_since(since), self.eligible(needs));
+            if waited >= START_WAIT {
+                // Long jobs are in the way. One runner collects room, and the others work on.
+                ids.sort_by_key(|id| hash(&[id, &needs.demand.function]));
+                ids.truncate(1);
+            }
+            let runs = self.runners.values().any(|one| one.poll.room.runs(&needs.demand));
+            (!runs && ids.iter().any(|id| *id == runner))
+                .then(|| (needs.demand.clone(), waited.as_millis() as u64))
+        })
+    }
+
+    /// Keeps the place of a waiting job's function. Otherwise others would take the room that was
+    /// collected for it, and it would never start beside long jobs.
+    pub(crate) fn keep_place(&mut self, number: u64, now: Instant) {
+        if let Some((job, _)) = self.jobs.get(&number)
+            && let Some(line) = self.waiting.get(&job.function)
+        {
+            let (needs, since, until) = (job.needs.clone(), line.since, now + PLACE_KEPT);
+            self.places.insert(job.function.clone(), Place { needs, since, until });
+        }
     }
 
     /// Answers the old polls of a waiting job's runners. Their next polls show the room that other

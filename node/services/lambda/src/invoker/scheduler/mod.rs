@@ -16,6 +16,7 @@ use crate::partitions::hash;
 mod claims;
 
 pub(super) use claims::Needs;
+use claims::Place;
 
 /// The time that a runner has to end its invocations after its lease.
 const LEASE_MARGIN: Duration = Duration::from_millis(500);
@@ -47,6 +48,8 @@ pub(super) struct Scheduler<T> {
     waiting: BTreeMap<ResourceKey, Line>,
     /// The keys of `waiting`, in the order of their turns.
     turns: VecDeque<ResourceKey>,
+    /// The functions that found no room in time, and are likely to try again.
+    places: BTreeMap<ResourceKey, Place>,
     runners: BTreeMap<String, Runner<T>>,
     /// The functions with reserved concurrency. `None` until the catalog has been read.
     reserved: Option<Vec<(Needs, u32)>>,
@@ -83,6 +86,7 @@ impl<T: Clone> Scheduler<T> {
             jobs: BTreeMap::new(),
             waiting: BTreeMap::new(),
             turns: VecDeque::new(),
+            places: BTreeMap::new(),
             runners: BTreeMap::new(),
             reserved: None,
             reservations: BTreeMap::new(),
@@ -208,6 +212,7 @@ impl<T: Clone> Scheduler<T> {
         if self.reservations.len() != self.runners.len() {
             self.spread_reservations();
         }
+        self.places.retain(|_, place| now < place.until);
         self.waiting.retain(|_, line| !line.numbers.is_empty());
         self.turns.retain(|function| self.waiting.contains_key(function));
     }
@@ -251,8 +256,9 @@ impl<T: Clone> Scheduler<T> {
         if !self.waiting.contains_key(&job.function) {
             self.turns.push_back(job.function.clone());
         }
+        let since = self.places.get(&job.function).map_or_else(Instant::now, |place| place.since);
         let line = self.waiting.entry(job.function.clone());
-        let line = line.or_insert_with(|| Line { numbers: BTreeSet::new(), since: Instant::now() });
+        let line = line.or_insert_with(|| Line { numbers: BTreeSet::new(), since });
         line.numbers.insert(number);
     }
 
@@ -286,6 +292,7 @@ impl<T: Clone> Scheduler<T> {
         let (job, attempt) = self.jobs.get_mut(&number)?;
         line.numbers.remove(&number);
         line.since = Instant::now();
+        self.places.remove(function);
         runner.poll.room.occupy(&job.needs.demand);
         // The function has had its turn, so the rest of the answer need not leave room for it.
         runner.poll.room.next.take_if(|next| next.function == job.needs.demand.function);

@@ -26,7 +26,7 @@ use super::inheritance::{self, Details, Inherited};
 use super::round::{Position, ROUND_BYTES_MAX, Reached, Round};
 use super::source;
 use crate::counters::Fate;
-use crate::invoker::Claim;
+use crate::invoker::{Claim, START_WAIT};
 use crate::mappings::record::Start;
 use crate::mappings::store::Stored;
 
@@ -97,7 +97,12 @@ impl Reader<'_> {
             round.until = self.inherited.iter().filter_map(|one| one.details.until).max();
             let mut loaded = self.fill(&mut round).await?;
             while !round.is_settled() {
+                let began = Instant::now();
                 let pauses = self.attempt(&mut round, loaded.take()).await;
+                if began.elapsed() >= START_WAIT {
+                    // It may have waited for room, and would lose its place in a long pause.
+                    self.pause = Duration::ZERO;
+                }
                 self.store(&mut stored, &round).await?;
                 match pauses {
                     true => self.wait_to_retry(&round).await?,
