@@ -4,6 +4,7 @@
 //! undone. The event is deleted only after its destinations have answered.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use api_wire::timestamp::utc;
@@ -44,16 +45,20 @@ const POSTPONED: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_s
 const KEEP_PLACE: Next = Next::Postpone(Duration::ZERO);
 /// An event that no runner has runs again this long after its coordinator was lost.
 const VISIBILITY: Duration = Duration::from_secs(20);
+/// A function whose records for destinations take more starts no further event. So one destination
+/// that is away does not use up the budget of all pollers.
+const UNSENT_BYTES_MAX: usize = 32 << 20;
 const ERROR_CHARS_MAX: usize = 1_024;
 
 /// Runs the events of a function until the task is retired.
 pub(crate) async fn run(task: &Task, function: &ResourceKey, start: Instant) {
-    polling::run(task, &Poller { task, function }, start).await;
+    polling::run(task, &Poller { task, function, unsent_bytes: AtomicUsize::new(0) }, start).await;
 }
 
 struct Poller<'a> {
     task: &'a Task,
     function: &'a ResourceKey,
+    unsent_bytes: AtomicUsize,
 }
 
 struct Taken<'a> {
@@ -63,6 +68,15 @@ struct Taken<'a> {
     memory: Option<Held>,
     /// Set if an earlier coordinator has started the function. The message then has no body.
     adopted: Option<Detached>,
+}
+
+/// Subtracts its bytes from the sum when it is dropped.
+struct Unsent<'a>(&'a AtomicUsize, usize);
+
+impl Drop for Unsent<'_> {
+    fn drop(&mut self) {
+        self.0.fetch_sub(self.1, Ordering::Relaxed);
+    }
 }
 
 /// The delivery that a ticket names.
@@ -113,6 +127,9 @@ impl<'a> Consumer for Poller<'a> {
     type Batch = Taken<'a>;
 
     fn concurrency_max(&self) -> u32 {
+        if self.unsent_bytes.load(Ordering::Relaxed) > UNSENT_BYTES_MAX {
+            return 1;
+        }
         let function = self.task.backend.catalog.resource_here::<Function>(self.function);
         function.and_then(|function| function.reserved_concurrency).unwrap_or(CONCURRENCY_MAX)
     }
@@ -287,6 +304,8 @@ impl Poller<'_> {
         let result_bytes = ending.ran.as_ref().map_or(0, |ran| ran.payload.len());
         let may_wait = destination.is_some() || !is_success;
         let bytes = if may_wait { 2 * (ending.event.payload.len() + result_bytes) } else { 0 };
+        self.unsent_bytes.fetch_add(bytes, Ordering::Relaxed);
+        let _unsent = Unsent(&self.unsent_bytes, bytes);
         let mut memory = self.task.budget.reserve(bytes).await;
         memory.keep(bytes);
         if let Some(to) = destination {

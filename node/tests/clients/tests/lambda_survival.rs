@@ -44,3 +44,14 @@ fn what_keeps_ending_its_runner_is_given_up() {
     let cluster = Cluster::start_enforcing(1, &store.flags());
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 }
+
+#[test]
+fn a_destination_that_is_away_holds_back_only_its_function() {
+    Load::Light.reserve();
+    let mut script = script("lambda_results.py");
+    root::sign_in(&mut script);
+    let mut store = Seaweed::start();
+    store.kill();
+    let cluster = Cluster::start_enforcing(1, &store.flags());
+    run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
+}
