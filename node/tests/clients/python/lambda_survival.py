@@ -21,8 +21,8 @@ from identities import root
 
 admin = root(sys.argv[2:])
 RUNNING = ["standard-1", "standard-2", "fifo-1", "a-1", "b-1", "event", "call"]
-# A limit or the order of their source keeps these back.
-WAITING = ["standard-3", "fifo-2", "a-2"]
+# A limit, a window or the order of their source keeps these back.
+WAITING = ["standard-3", "fifo-2", "a-2", "window-1", "window-2"]
 
 with tempfile.TemporaryDirectory() as directory, ThreadPoolExecutor() as threads, ExitStack() as runners:
     jobs, old = Jobs(admin, directory), [runners.enter_context(Runner(admin)) for _ in range(2)]
@@ -35,6 +35,9 @@ with tempfile.TemporaryDirectory() as directory, ThreadPoolExecutor() as threads
     for name in ("fifo-1", "fifo-2"):
         jobs.sqs.send_message(QueueUrl=fifo, MessageBody=name, MessageGroupId="group")
     jobs.put(stream, "a-1", "b-1")
+    # This message waits in its batching window through all restarts.
+    window, window_dead = jobs.mapped_queue(BatchSize=2, MaximumBatchingWindowInSeconds=300)
+    jobs.sqs.send_message(QueueUrl=window, MessageBody="window-1")
     succeeded = jobs.post("event", "OnSuccess")
     # The call's own node restarts too, so the SDK retries it.
     called = jobs.function()
@@ -47,6 +50,8 @@ with tempfile.TemporaryDirectory() as directory, ThreadPoolExecutor() as threads
     jobs.put(stream, "a-2")
 
     for command in ("stop", "kill"):
+        # A receive is safe from a crash about a second later.
+        time.sleep(10 * (command == "kill"))
         for node in range(3):
             input(f"{command} {node}\n")
             other = admin.client("lambda", node, retries={"total_max_attempts": 1})
@@ -58,6 +63,7 @@ with tempfile.TemporaryDirectory() as directory, ThreadPoolExecutor() as threads
     equal(sorted(jobs.noted("start")), sorted(RUNNING))
 
     jobs.release(*RUNNING, *WAITING)
+    jobs.sqs.send_message(QueueUrl=window, MessageBody="window-2")
     equal(call.result(PATIENCE_SECONDS), ["call"])
     record = json.loads(jobs.next(succeeded))
     equal((record["requestPayload"], record["responsePayload"]), ({"name": "event"}, ["event"]))
@@ -67,4 +73,4 @@ with tempfile.TemporaryDirectory() as directory, ThreadPoolExecutor() as threads
     equal([runner.process.wait(PATIENCE_SECONDS) for runner in old], [0, 0])
     for what in ("start", "end"):
         equal(sorted(jobs.noted(what)), sorted(RUNNING + WAITING), what)
-    equal([jobs.size(queue) for queue in (standard_dead, fifo_dead, stream_failed, succeeded)], [0, 0, 0, 1])
+    equal([jobs.size(queue) for queue in (standard_dead, fifo_dead, window_dead, stream_failed, succeeded)], [0, 0, 0, 0, 1])

@@ -73,7 +73,7 @@ pub(crate) struct Claim(pub(super) Arc<[AtomicBool; 2]>);
 
 impl Claim {
     /// Whether a runner may have the call.
-    pub(super) fn is_handed_out(&self) -> &AtomicBool {
+    pub(crate) fn is_handed_out(&self) -> &AtomicBool {
         &self.0[0]
     }
 

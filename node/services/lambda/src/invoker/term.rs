@@ -42,7 +42,7 @@ type Jobs = Mutex<Scheduler<Contents>>;
 
 pub(crate) struct Term {
     /// See [`Work::term`].
-    pub(super) id: u64,
+    pub(crate) id: u64,
     pub(super) backend: Backend,
     urls: Urls,
     group: Arc<Group>,

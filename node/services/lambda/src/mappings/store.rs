@@ -1,7 +1,8 @@
 //! The replicated state of mappings, as JSON in items of the coordinators' partitions.
 //!
-//! A mapping has one item for its status and one for each shard. A write names the version that it
-//! replaces, so a deposed coordinator cannot overwrite its successor's progress.
+//! A mapping has one item for its status, and one for each shard or for its waiting messages. A
+//! write names the version that it replaces, so a deposed coordinator cannot overwrite its
+//! successor's progress.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -24,6 +25,8 @@ use crate::partitions;
 const KEY_PREFIX: u8 = b'm';
 /// Takes the place of the group in the key of a status.
 pub(super) const NO_SHARD: u64 = 0;
+/// Takes the place of the group in the key of a queue's waiting messages.
+pub(super) const WAITING: u64 = u64::MAX;
 const SWEEP_INTERVAL: Duration = Duration::from_secs(60);
 
 /// An item, as it was last read or written.
@@ -112,7 +115,7 @@ fn orphans(catalog: &Catalog, keys: &[Bytes]) -> Vec<Bytes> {
     let is_orphan = |key: &&Bytes| {
         let shard = key.last_chunk().copied().map_or(NO_SHARD, u64::from_be_bytes);
         !owners.contains(&key[..8])
-            || (shard != NO_SHARD && catalog.group(GroupId(shard)).is_none())
+            || (!matches!(shard, NO_SHARD | WAITING) && catalog.group(GroupId(shard)).is_none())
     };
     keys.iter().filter(is_orphan).cloned().collect()
 }

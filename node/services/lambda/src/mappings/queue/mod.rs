@@ -11,7 +11,7 @@ use api_lambda::runner::PAYLOAD_BYTES_MAX;
 use api_sqs::receipt::ReceiptHandle;
 use api_wire::arn::Arn;
 use bytes::Bytes;
-use futures::future::{Either, join_all};
+use futures::future::{Either, join, join_all};
 use http::Extensions;
 use node_core::access::Requester;
 use node_core::service::{CallInput, InternalCall};
@@ -38,8 +38,10 @@ use crate::polling::{
 use crate::task::Task;
 
 mod message;
+mod waiting;
 
 use message::Item;
+use waiting::{Receives, Waiting};
 
 /// SQS's limit on the messages of one receive or delete.
 const ENTRIES_MAX: usize = 10;
@@ -73,12 +75,12 @@ pub(crate) async fn run(task: &Task, mapping: &Mapping, start: Instant) {
         encoding: Arc::new((mapping.clone(), mapping.filters())),
         status: Reporter::default(),
         batches: AtomicU64::new(0),
+        waiting: Waiting::default(),
     };
     let publishing = async {
         // Only the newest poller stores the status, or an old lag could stay there.
-        task.replaced
-            .run_until_cancelled(poller.status.publish(&task.backend, &mapping.uuid))
-            .await;
+        let status = poller.status.publish(&task.backend, &mapping.uuid);
+        task.replaced.run_until_cancelled(join(status, poller.waiting.keep(task, mapping))).await;
         std::future::pending::<()>().await;
     };
     tokio::select! {
@@ -101,6 +103,7 @@ struct Poller<'a> {
     status: Reporter,
     /// Numbers the batches from 1, each as a source of lag. Source 0 is the wait for the function.
     batches: AtomicU64,
+    waiting: Waiting,
 }
 
 struct Batch<'a> {
@@ -109,6 +112,7 @@ struct Batch<'a> {
     /// The event, without its end.
     event: Vec<u8>,
     items: Vec<Item>,
+    receives: Arc<Receives>,
     memory: Vec<Held>,
     is_full: bool,
     /// Set if an earlier coordinator has started the function.
@@ -128,6 +132,8 @@ impl<'a> Consumer for Poller<'a> {
         let backend = &self.task.backend;
         loop {
             let queue = self.queue()?;
+            // Boxed, so that an idle poller stays small.
+            Box::pin(self.waiting.recover(self.task, self.mapping, &queue)).await;
             let _receiving = backend
                 .with_service(|sqs: &node_sqs::Sqs| sqs.consumers.receiving(&queue, &self.service));
             if has_message(backend, &queue.partitions, LONG_POLL).await? {
@@ -164,6 +170,7 @@ impl<'a> Consumer for Poller<'a> {
         batch.items = adopted.details()?;
         for item in &batch.items {
             hold(&mut batch.lease, &queue, &item.handle);
+            self.waiting.note_adopted(&item.handle);
         }
         if !batch.lease.hide(batch.lease.visibility).await && self.mapping.is_fifo() {
             // Its groups were unlocked meanwhile.
@@ -236,6 +243,7 @@ impl<'a> Poller<'a> {
             lease: Lease::new(backend, Duration::from_millis(visibility_ms)),
             event: EVENT_START.to_vec(),
             items: Vec::new(),
+            receives: self.waiting.begin_batch(),
             memory: Vec::new(),
             is_full: false,
             adopted: None,
@@ -300,6 +308,7 @@ impl<'a> Poller<'a> {
                 batch.event.push(b',');
             }
             hold(&mut batch.lease, &queue, &item.handle);
+            batch.receives.add(&item.handle);
             batch.event.extend(record);
             batch.items.push(item);
         }
@@ -320,7 +329,7 @@ impl<'a> Poller<'a> {
             lease.undo(Duration::ZERO).await;
             return Verdict::NotRun;
         }
-        let claim = Claim::default();
+        let claim = batch.receives.claim.clone();
         let invoking = match adopted {
             Some(adopted) => Either::Left(task.follow(adopted)),
             None => Either::Right(task.invoke(self.invocation(batch.event, &batch.items, &claim))),
