@@ -80,6 +80,23 @@ def a_runner_fails_over_evicts_and_drains(cluster):
 
 
 @check
+def a_second_signal_ends_running_invocations(cluster):
+    admin = root(cluster.endpoints)
+    function = Function(admin, EVALUATE, Timeout=900)
+    function.api = admin.client("lambda", retries={"total_max_attempts": 1}, read_timeout=900)
+    with concurrent.futures.ThreadPoolExecutor() as threads, Runner(admin) as runner:
+        pid = until("a process", lambda: isinstance(found := function.attempt("os.getpid()"), int) and found)
+        started = pathlib.Path(runner.directory.name, "started")
+        call = threads.submit(function.attempt, f"os.system('touch {started}; sleep 900')")
+        until("the invocation", started.exists)
+        until("the runner to end", lambda: runner.process.terminate() or runner.process.poll() is not None)
+        equal(runner.process.returncode, 0)
+        until("the process to end", lambda: not is_running(pid))
+        equal(os.listdir(runner.directory.name), ["started"])
+        assert "its runner stopped" in call.result(), call.result()
+
+
+@check
 def a_killed_runner_leaves_nothing_behind(cluster):
     admin = root(cluster.endpoints)
     first, second = Function(admin, EVALUATE), Function(admin, EVALUATE)
