@@ -156,8 +156,8 @@ def callers_do_not_starve_their_helper(_):
 @check
 def large_callers_leave_room_for_a_helper_of_their_size(_):
     """A runner has memory for three of them."""
-    helper = Held(1, memory=300)
-    with Held(2, memory=300) as callers:
+    helper = Held(1, memory=280)
+    with Held(2, memory=280) as callers:
         callers.consume(8)
         callers.runs(4)
         callers.is_throttled()
@@ -237,7 +237,7 @@ def a_large_function_keeps_its_place_through_throttles(_):
     with Held(0, memory=300) as backlog, Held(1, memory=1024) as large:
         backlog.consume(12)
         backlog.runs(4)
-        large.consume(1)
+        large.invoke(InvocationType="Event")
 
         def has_started():
             backlog.end_one()

@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""Large results wait for a destination that is away. The cluster's object store is unreachable."""
+"""Large results wait for a destination that is away.
+
+The script prints a line, and a line of input then says that the object store has stopped.
+"""
 
 import sys
 import tempfile
@@ -16,8 +19,8 @@ HANDLER = """
             notes.write("start large\\n")
         raise ValueError("x" * 5_000_000)
 """
-# Each result counts twice, so these would take over half of the node's budget.
-EVENTS = 14
+# Each result counts twice, so the first ones exceed the function's 32 MiB.
+FIRST, LATER = 4, 10
 admin = root(sys.argv[1:])
 
 with tempfile.TemporaryDirectory() as directory, Runner(admin):
@@ -26,15 +29,19 @@ with tempfile.TemporaryDirectory() as directory, Runner(admin):
     large = Function(admin, HANDLER, Environment={"Variables": {"NOTES": str(jobs.notes)}})
     destination = {"OnFailure": {"Destination": f"arn:aws:s3:::{bucket}"}}
     large.api.put_function_event_invoke_config(FunctionName=large.name, MaximumRetryAttempts=0, DestinationConfig=destination)
-    for sent in range(1, EVENTS + 1):
+    input("stop the store\n")
+    for sent in range(1, FIRST + 1):
         large.invoke(InvocationType="Event")
-        if sent <= 4:
-            until("the event to start", lambda: len(jobs.noted("start")) == sent)
-        # Only results that have arrived can hold back later events.
-        time.sleep(1)
-    assert len(jobs.noted("start")) < EVENTS, "the results have no bound"
+        until("the event to start", lambda: len(jobs.noted("start")) == sent)
+    # This call does the same work later, so the events' results have arrived when it ends.
+    large.invoke()
+    for _ in range(LATER):
+        large.invoke(InvocationType="Event")
 
     queue, _ = jobs.mapped_queue()
     for name in ("first", "second"):
         jobs.sqs.send_message(QueueUrl=queue, MessageBody=name)
     until("another function to run two batches", lambda: {"first", "second"} <= set(jobs.noted("start")))
+    time.sleep(5)
+    # The call counts too, and the poller was already waiting for one more event.
+    assert jobs.noted("start").count("large") <= FIRST + 2, jobs.noted("start")

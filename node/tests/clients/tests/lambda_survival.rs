@@ -51,7 +51,12 @@ fn a_destination_that_is_away_holds_back_only_its_function() {
     let mut script = script("lambda_results.py");
     root::sign_in(&mut script);
     let mut store = Seaweed::start();
-    store.kill();
     let cluster = Cluster::start_enforcing(1, &store.flags());
-    run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
+    script.args(cluster.endpoints());
+    let mut child = script.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+    for _ in BufReader::new(child.stdout.take().unwrap()).lines().map(Result::unwrap) {
+        store.kill();
+        writeln!(child.stdin.as_mut().unwrap()).unwrap();
+    }
+    assert!(child.wait().unwrap().success());
 }
