@@ -88,10 +88,10 @@ def each(member, items):
     return [item[member] for item in items]
 
 
-def has_origin(letter, source, count, cause):
+def has_origin(letter, source, count, cause, **more):
     origin = dict(letter["DeadLetter"])
     assert abs(origin.pop("Time") / 1000 - time.time()) < 3600, letter
-    equal(origin, {"SourceArn": source, "ReceiveCount": count, "Cause": cause})
+    equal(origin, {"SourceArn": source, "ReceiveCount": count, "Cause": cause, **more})
 
 
 def dead_letters_return_to_their_sources():
@@ -209,7 +209,8 @@ def functions_are_sources():
     function = Function(owner, "def handler(*_): pass", DeadLetterConfig={"TargetArn": dead.arn})
     function.api.put_function_concurrency(FunctionName=function.name, ReservedConcurrentExecutions=0)
     function.api.invoke(FunctionName=function.name, InvocationType="Event", Payload="1")
-    has_origin(until("a dead letter", dead.peek)[0], function.arn, 0, "reserved concurrency is zero")
+    error = {"FunctionArn": function.arn, "Message": "ZeroReservedConcurrency"}
+    has_origin(until("a dead letter", dead.peek)[0], function.arn, 0, "reserved concurrency is zero", FunctionError=error)
 
 
 def a_move_task_runs_alongside():
