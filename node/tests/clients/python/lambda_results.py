@@ -4,9 +4,11 @@
 The script prints a line, and a line of input then says that the object store has stopped.
 """
 
+import os
 import sys
 import tempfile
 import time
+import urllib.request
 
 from function_jobs import Jobs
 from functions import Function, Runner, until
@@ -23,6 +25,12 @@ HANDLER = """
 FIRST, LATER = 4, 10
 admin = root(sys.argv[1:])
 
+
+def metrics():
+    with urllib.request.urlopen(f"http://{os.environ['ADMIN_PORTS']}/metrics", timeout=60) as page:
+        return page.read().decode()
+
+
 with tempfile.TemporaryDirectory() as directory, Runner(admin):
     jobs, bucket = Jobs(admin, directory), unique("failed")
     admin.client("s3").create_bucket(Bucket=bucket)
@@ -33,8 +41,7 @@ with tempfile.TemporaryDirectory() as directory, Runner(admin):
     for sent in range(1, FIRST + 1):
         large.invoke(InvocationType="Event")
         until("the event to start", lambda: len(jobs.noted("start")) == sent)
-    # This call does the same work later, so the events' results have arrived when it ends.
-    large.invoke()
+    until("the results to reach the node", lambda: f'millrace_lambda_invocations_total{{outcome="failed"}} {FIRST}\n' in metrics())
     for _ in range(LATER):
         large.invoke(InvocationType="Event")
 
@@ -43,5 +50,5 @@ with tempfile.TemporaryDirectory() as directory, Runner(admin):
         jobs.sqs.send_message(QueueUrl=queue, MessageBody=name)
     until("another function to run two batches", lambda: {"first", "second"} <= set(jobs.noted("start")))
     time.sleep(5)
-    # The call counts too, and the poller was already waiting for one more event.
-    assert jobs.noted("start").count("large") <= FIRST + 2, jobs.noted("start")
+    # The poller was already waiting for one more event.
+    assert jobs.noted("start").count("large") <= FIRST + 1, jobs.noted("start")

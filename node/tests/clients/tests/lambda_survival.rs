@@ -52,7 +52,7 @@ fn a_destination_that_is_away_holds_back_only_its_function() {
     root::sign_in(&mut script);
     let mut store = Seaweed::start();
     let cluster = Cluster::start_enforcing(1, &store.flags());
-    script.args(cluster.endpoints());
+    script.args(cluster.endpoints()).env("ADMIN_PORTS", cluster.admin(0).to_string());
     let mut child = script.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
     for _ in BufReader::new(child.stdout.take().unwrap()).lines().map(Result::unwrap) {
         store.kill();
