@@ -1,4 +1,7 @@
-//! The same crashes with an encrypted log.
+//! Repeats a sample of the crash tests with an encrypted log.
+//!
+//! It also tests two risks that encryption adds. Recovery must not mistake a wrong key for a torn
+//! write and drop the batch. The writer must count the cipher's overhead when it fills a segment.
 
 use raft::env::encryption::Cipher;
 use raft::wal::WalError;

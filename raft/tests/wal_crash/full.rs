@@ -1,4 +1,8 @@
-//! A disk that fills up: the log waits, and what frees space is still written.
+//! Tests the log on a disk that fills up.
+//!
+//! A full disk must not end the log. Entries use the reserve and then wait, while votes and purges
+//! overtake them, so that a purge can free space. The tests limit the size of the in-memory disk,
+//! and simulate power losses along the way.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -14,7 +18,7 @@ use crate::wal_crash::support::Dice;
 const SEGMENT: usize = WalOptions::SEGMENT_BYTES_MIN as usize;
 const FILLED: GroupId = GroupId(1);
 
-/// A process whose disk has space for so many segments, and how far its entries are durable.
+/// A log on a disk with space for a given number of segments, and its last durable index.
 struct Filling {
     disk: CrashDisk,
     process: Process,
@@ -44,7 +48,7 @@ impl Filling {
     fn append_bytes(&mut self, bytes: usize) {
         let (durable, index) = (self.durable.clone(), self.next);
         let done = move |result: Result<(), _>| {
-            // Those that still wait when the process ends.
+            // Appends that are still waiting fail when the log is dropped.
             if result.is_err() {
                 return;
             }
@@ -61,7 +65,7 @@ impl Filling {
         self.durable.load(Ordering::Relaxed)
     }
 
-    /// Appends until entries wait. Says how many were written after the disk was full.
+    /// Appends until entries wait. Returns how many were written after the disk was full.
     fn fill(&mut self) -> u64 {
         let mut full_since = None;
         while self.process.wal.space() != LogSpace::Full {
@@ -87,7 +91,7 @@ impl Filling {
         saved.load(Ordering::Relaxed) == 1
     }
 
-    /// What a loss of power leaves has all that was acknowledged, and votes.
+    /// Asserts that all acknowledged entries and the given votes survive a power loss.
     fn check_crash(&self, seed: u64, votes: &[(GroupId, &str)]) {
         let crashed = self.disk.fork();
         crashed.power_loss(&mut Dice(seed));
@@ -129,14 +133,14 @@ fn a_full_disk_ends_nothing_and_can_be_emptied() {
     assert_eq!(filling.durable(), durable, "entries wait");
     assert_eq!(filling.process.wal.pressure(), [FILLED], "whatever the budget is");
 
-    // Votes pass those who wait, of their own group as well as of others.
+    // Votes overtake the waiting entries, both in their own group and in others.
     let votes = [(FILLED, "of the group that waits"), (GroupId(2), "of another")];
     for (group, vote) in votes {
         assert!(filling.vote(group, vote));
     }
     filling.check_crash(1, &votes);
 
-    // A purge passes them, too, and makes the room that they wait for.
+    // A purge overtakes them too, and frees the space that they wait for.
     let log = filling.process.wal.group(FILLED);
     log.purge(LogIndex(durable / 2), Bytes::new()).unwrap();
     filling.work();
@@ -145,7 +149,7 @@ fn a_full_disk_ends_nothing_and_can_be_emptied() {
     assert_ne!(filling.process.wal.space(), LogSpace::Full);
     filling.check_crash(2, &votes);
 
-    // Again and again: nothing is lost by the way.
+    // Repeated filling and purging loses nothing.
     for round in 0..5 {
         filling.fill();
         filling.check_crash(3 + round, &votes);
@@ -203,7 +207,7 @@ fn a_log_opens_on_a_full_disk() {
 
 #[test]
 fn an_entry_that_exceeds_a_segment_waits_for_a_purge_on_a_full_disk() {
-    // With the active segment at each level, and with or without a prepared one.
+    // Vary how full the active segment is, and whether the next one is prepared.
     for entries in 20..30 {
         let mut filling = Filling::start(12);
         (0..entries).for_each(|_| filling.append());

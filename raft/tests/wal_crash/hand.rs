@@ -1,4 +1,7 @@
-//! A log whose writer works when it is told to, so that each run makes the same calls of the disk.
+//! Opens a log whose background workers run only when the test calls them.
+//!
+//! The crash tests fail the n-th disk call, so every run must make the same calls in the same
+//! order. Real threads would not guarantee that.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -24,7 +27,7 @@ impl Workers for Hand {
 }
 
 impl Hand {
-    /// Lets each worker do all that it has to do.
+    /// Runs one step of each worker on the calling thread.
     pub(crate) fn work(&self) {
         self.0.lock().iter_mut().for_each(|step| step());
     }

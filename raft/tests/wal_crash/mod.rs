@@ -1,8 +1,8 @@
-//! A crash within each write, sync and change of a name that the log's writer makes.
+//! Tests that the log survives a crash inside any write, sync or directory change.
 //!
-//! The calls of a workload are counted once. Then the workload is played again for each of them,
-//! and ends there: by `kill -9`, by a loss of power, or because the sync failed. Whatever is left
-//! must open, must have all that was acknowledged, and must be what openraft can start on.
+//! A first run counts the disk calls of a deterministic workload. The workload then runs again for
+//! each call, and ends there by `kill -9`, a power loss or a failed sync. The remaining log must
+//! open and hold everything that was acknowledged, and openraft must be able to start on it.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -35,10 +35,10 @@ const ROUNDS: usize = 25;
 /// The syncs of a round during which operations arrive. Each operation causes further syncs, so a
 /// round would hardly end without this bound.
 const BUSY_SYNCS: usize = 5;
-/// Of so many crashes, one has openraft started on what is left.
+/// openraft is started after one in this many crashes.
 const STARTS: u64 = 4;
 
-/// A process that plays the workload `seed` on this disk, until the end or until the disk fails.
+/// Runs the workload of `seed` until it ends or the disk fails. `None` if the log did not open.
 fn play(disk: &CrashDisk, seed: u64) -> Option<Arc<Mutex<Script>>> {
     let process = Process::start(disk).ok()?;
     let script = Arc::new(Mutex::new(Script::new(&process.wal, seed)));
@@ -66,7 +66,7 @@ fn calls(seed: u64) -> u64 {
     disk.calls()
 }
 
-/// Opens what is left, and checks it. None if the process had not got as far as to have a log.
+/// Reopens the log and checks it. `script` is `None` if there is no workload to compare with.
 fn check(disk: &CrashDisk, script: Option<&Arc<Mutex<Script>>>, what: &str) -> State {
     let process = Process::start(disk).unwrap_or_else(|error| panic!("{what}: {error}"));
     let found = state(&process.wal);
@@ -78,7 +78,7 @@ fn check(disk: &CrashDisk, script: Option<&Arc<Mutex<Script>>>, what: &str) -> S
     found
 }
 
-/// A hint names an entry that is committed, and that the log has or had.
+/// Asserts that the commit hint names a committed entry, which the log has or has purged.
 fn check_hint(wal: &Wal, script: &Script, group: u64, what: &str) {
     let log = wal.group(GroupId(group));
     let Some(hint) = log.committed() else { return };
@@ -91,7 +91,7 @@ fn check_hint(wal: &Wal, script: &Script, group: u64, what: &str) {
     }
 }
 
-/// openraft starts in each group, and applies nothing that was not committed.
+/// Asserts that openraft starts in each group, and applies only committed entries.
 async fn check_start(disk: &CrashDisk, script: &Arc<Mutex<Script>>, what: &str) {
     let process = Process::start(disk).unwrap();
     for group in 0..GROUPS {
@@ -105,8 +105,8 @@ async fn check_start(disk: &CrashDisk, script: &Arc<Mutex<Script>>, what: &str) 
     }
 }
 
-/// What was found stays, whatever happens next: the node relies on it from now on. And the log goes
-/// on.
+/// Asserts that the recovered state survives further power losses, because the node now relies on
+/// it. Also asserts that the log accepts new entries.
 fn check_lasts(disk: &CrashDisk, found: &State, dice: &mut Dice, what: &str) {
     disk.power_loss(dice);
     assert_eq!(&check(disk, None, what), found, "{what}: changed after a power loss");

@@ -1,4 +1,7 @@
-//! A real openraft replica on what a crash has left, opened as `raft/src/group/open` does it.
+//! Starts a real openraft replica on a recovered log, as `raft/src/group/open` does.
+//!
+//! A log can be readable and still break openraft's expectations, for example with a commit hint
+//! beyond its last entry. Starting a replica, without peers or timers, detects that.
 
 use std::sync::Arc;
 
@@ -19,8 +22,8 @@ use raft::wal::GroupLog;
 
 use crate::wal_crash::applied::Applied;
 
-/// Opens the replica and ends it. Its state is the checkpoint that the purge was done behind.
-/// Returns the last entry that it applied.
+/// Starts and stops a replica, and returns the last entry that it applied. The state machine starts
+/// at the log's purge point, as if a checkpoint had been taken there.
 pub(crate) async fn start(log: GroupLog) -> Result<Option<LogId>, String> {
     let checkpoint = match log.purged() {
         Some((_, description)) => Some(decode_log_id(description).map_err(|e| e.to_string())?),
@@ -49,7 +52,7 @@ pub(crate) async fn start(log: GroupLog) -> Result<Option<LogId>, String> {
     Ok(applied)
 }
 
-/// A network on which nobody is there.
+/// A network on which every peer is unreachable.
 struct Nobody;
 
 impl RaftNetworkFactory<TypeConfig> for Nobody {

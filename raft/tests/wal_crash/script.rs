@@ -1,5 +1,7 @@
-//! A random workload that is the same in each run, and what the log may say after a crash within
-//! it.
+//! The crash tests' workload: seeded random appends, votes, commits, truncations and purges.
+//!
+//! It records the expected state after each operation, and which operations were acknowledged. A
+//! recovered log is correct if it equals one of the states since the last acknowledgement.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -18,7 +20,7 @@ use crate::wal_crash::support::Dice;
 
 pub(crate) const GROUPS: u64 = 4;
 
-/// What a log says of one group, commit hints aside.
+/// The contents of one group's log, without its commit hint.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Said {
     pub(crate) entries: BTreeMap<u64, Bytes>,
@@ -28,7 +30,7 @@ pub(crate) struct Said {
 
 pub(crate) type State = BTreeMap<u64, Said>;
 
-/// What the log says.
+/// Reads the contents of all groups from the log.
 pub(crate) fn state(wal: &Wal) -> State {
     let said = |group| {
         let log = wal.group(GroupId(group));
@@ -42,14 +44,14 @@ pub(crate) fn state(wal: &Wal) -> State {
     (0..GROUPS).map(|group| (group, said(group))).collect()
 }
 
-/// The workload as far as it has come.
+/// A running workload, with the history of its expected states.
 pub(crate) struct Script {
     wal: Wal,
     dice: Dice,
     term: u64,
-    /// What the log says after each operation; the first is the empty log.
+    /// The expected state after each operation. The first element is the empty log.
     states: Vec<State>,
-    /// Of each group, the last entry that is committed.
+    /// The last committed index of each group.
     committed: BTreeMap<u64, u64>,
     /// Entries that were committed at any time.
     pub(crate) truth: BTreeSet<(u64, LogId)>,
@@ -70,7 +72,7 @@ impl Script {
         }
     }
 
-    /// Queues a few operations. The log may have ended: then nothing is added to the story.
+    /// Queues up to `bound` operations. An operation that the log rejects is not recorded.
     pub(crate) fn some_operations(&mut self, bound: u64) {
         for _ in 0..self.dice.below(bound + 1) {
             let mut state = self.states.last().unwrap().clone();
@@ -80,7 +82,7 @@ impl Script {
         }
     }
 
-    /// Whether a log that says this after a crash has lost nothing and invented nothing.
+    /// Whether a log with this state after a crash has lost nothing and invented nothing.
     pub(crate) fn allows(&self, found: &State) -> bool {
         let acknowledged = self.acknowledged.load(Ordering::Relaxed);
         let possible = &self.states[acknowledged..];
@@ -124,7 +126,7 @@ impl Script {
         let done = self.done();
         let log = self.wal.group(GroupId(group));
         log.append(LogIndex(first), bodies, done).ok()?;
-        // The other replicas may have it on disk before this one has begun to write it.
+        // The other replicas may commit the entry before this one has begun to write it.
         if self.dice.below(3) == 0 {
             self.commit(group, said);
         }
@@ -155,7 +157,7 @@ impl Script {
         self.wal.group(GroupId(group)).save_committed(hint).ok()
     }
 
-    /// Another leader has other entries: those that are not committed go.
+    /// Truncates some uncommitted entries, as a new leader would.
     fn truncate(&mut self, group: u64, said: &mut Said) -> Option<()> {
         let oldest = said.entries.keys().next()?;
         let from = self.committed.get(&group).map_or(*oldest, |last| last + 1);
@@ -167,7 +169,7 @@ impl Script {
         self.wal.group(GroupId(group)).truncate_after(last).ok()
     }
 
-    /// Behind what is committed, or, as after a snapshot was installed, beyond the end.
+    /// Purges committed entries. Sometimes it purges beyond the end, as after a snapshot.
     fn purge(&mut self, group: u64, said: &mut Said) -> Option<()> {
         let committed = *self.committed.get(&group)?;
         let purged = said.purged.as_ref().map(|(last, _)| *last);
@@ -193,7 +195,7 @@ impl Script {
         self.wal.group(GroupId(group)).purge(LogIndex(upto), description).ok()
     }
 
-    /// To be called when the operation that is being made is durable.
+    /// Returns a callback that marks the current operation as acknowledged.
     fn done(&self) -> Done {
         let (acknowledged, number) = (self.acknowledged.clone(), self.states.len());
         Box::new(move |result| {
@@ -213,7 +215,7 @@ fn last(said: &Said) -> Option<u64> {
     said.entries.keys().next_back().copied().or(purged)
 }
 
-/// An append of several entries may be split between two batches: then its beginning is there.
+/// Whether `found` holds only the first entries of an append that was split between two batches.
 fn is_between(found: &State, before: &State, after: &State) -> bool {
     let starts = |short: &Said, long: &Said| {
         let mut entries = short.entries.iter();

@@ -1,5 +1,7 @@
-//! How many durable 1 KiB appends a second the write-ahead log takes from 64 writers (or as many as
-//! it is told) in 16 groups, each waiting for its append before the next. Run it in release:
+//! Measures the log's durable 1 KiB appends per second, and how well group commit batches them.
+//!
+//! By default 64 writers share 16 groups, and each waits for its append before the next one. The
+//! second round shows the speed on recycled segment files. Run it with:
 //!
 //! ```text
 //! cargo bench -p raft-wal --bench wal_bench -- [directory] [seconds] [writers]
@@ -19,7 +21,7 @@ use tokio::sync::{Mutex, oneshot};
 const WRITERS: u64 = 64;
 const GROUPS: u64 = 16;
 const BODY_BYTES: usize = 1024;
-/// A group purges when this many entries are behind it, so that segments are recycled.
+/// A group purges after this many entries, so that segments are recycled.
 const PURGE_EVERY: u64 = 10_000;
 const SECONDS_MAX: u64 = 60;
 

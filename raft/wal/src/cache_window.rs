@@ -1,11 +1,15 @@
-//! Limits the cached entries of all groups together. The oldest write is evicted first.
+//! Bounds the memory that the cached entries of all groups use together.
+//!
+//! Each group caches its recent entry bodies (`entries.rs`) up to its own limit. With thousands of
+//! groups, those limits add up to too much. So the writer also records every append here, and
+//! evicts the oldest appends when the node's limit is exceeded.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
 
 use super::group_index::GroupIndex;
 
-/// The overhead of an entry, so that tiny entries are bounded too.
+/// The bytes charged for each append beside its bodies, so that tiny appends are bounded too.
 const OVERHEAD: usize = 64;
 
 /// The latest appends, up to a number of bytes. Older ones are evicted from their group's cache.
@@ -21,7 +25,7 @@ impl CacheWindow {
         CacheWindow { bytes_max, bytes: 0, appends: VecDeque::new() }
     }
 
-    /// Entries up to `last` of the group, `bytes` of them new, were written.
+    /// Records a written append of `bytes` that ends at index `last`, and evicts any excess.
     pub(super) fn push(&mut self, group: &Arc<GroupIndex>, last: u64, bytes: usize) {
         let weight = bytes + OVERHEAD;
         self.appends.push_back((group.clone(), last, weight));

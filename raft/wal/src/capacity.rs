@@ -1,4 +1,8 @@
 //! Decides whether queued operations fit into the log, and which go first when the disk is full.
+//!
+//! On a full disk, entries wait in the queue. The purges that would free space may be queued behind
+//! them, so strict order would deadlock. The writer therefore lets votes and purges overtake
+//! waiting entries, and reserves a margin for them at the end of the last segment.
 
 use std::io;
 
@@ -14,8 +18,8 @@ use super::writer::{Writer, aligned};
 const MARGIN_BYTES_MAX: u64 = 64 * 1024;
 
 impl Writer {
-    /// Whether all of an operation can be placed. Entries leave a margin at the end of the last
-    /// segment to what frees space.
+    /// Whether the whole operation fits. Entries must leave a margin at the end of the last
+    /// segment, for votes and purges.
     pub(super) fn has_room_for(&mut self, op: &Op) -> Result<bool, WalError> {
         let margin = match op.action {
             Action::Append { .. } => MARGIN_BYTES_MAX.min(self.live.active().capacity() / 8),
@@ -24,14 +28,15 @@ impl Writer {
         self.has_room(op.record_bytes(&self.shared.cipher), margin)
     }
 
-    /// Whether `record_bytes` fit, in the next segment if needed.
+    /// Whether `record_bytes` fit. Prepares or enlarges the next segment if that is necessary.
     pub(super) fn has_room(&mut self, record_bytes: usize, margin: u64) -> Result<bool, WalError> {
         if self.fits(record_bytes, margin) {
             return Ok(true);
         }
-        // A segment is made only once all before it is written.
+        // A new segment is created only after all earlier records are written.
         self.flush()?;
-        // A usual one comes first. If there is no space for more, it takes the purges.
+        // Prepare a segment of the default size first. If the disk has no space for a larger one,
+        // purges can still be written to it.
         self.prepare(Need::Now)?;
         if !self.fits(record_bytes, margin) {
             let bytes = capacity_for(record_bytes) + margin;
@@ -61,7 +66,7 @@ impl Writer {
         for op in std::mem::take(&mut self.waiting) {
             let group = op.group.id;
             let may_go = match &op.action {
-                // It vouches for the entries before it.
+                // This record declares the entries before it restored, so it must follow them.
                 Action::Mark { kind: RecordKind::Certain, .. } => !passed.contains(&group),
                 Action::Mark { .. } => !cut.contains(&group),
                 Action::Truncate { .. } | Action::Forget { .. } => !passed.contains(&group),

@@ -1,7 +1,9 @@
 //! Delays a group's commit hint until it is safe to write.
 //!
-//! Recovery applies everything up to the hinted entry. So a hint may become durable only after all
-//! operations queued before it: the entry itself, and any truncation that preceded it.
+//! A commit hint records how far a group's log is committed. A restart applies everything up to the
+//! hinted entry. So a hint may become durable only after all operations queued before it: the entry
+//! itself, and any truncation that preceded it. Otherwise a restart could apply an entry that was
+//! never committed.
 
 use bytes::Bytes;
 use raft_types::planted::{Bug, planted};
@@ -15,23 +17,22 @@ type Queued = (u64, Bytes);
 /// group whose commits are always ahead of its writes still gets a hint written now and then.
 #[derive(Default)]
 pub(super) struct Hints {
-    /// Operations of the group that were queued.
+    /// The number of the group's operations that were queued so far.
     queued: u64,
-    /// Operations of the group that are durable.
+    /// The number of the group's operations that are durable.
     durable: u64,
     oldest: Option<Queued>,
     newest: Option<Queued>,
-    /// Operations that were written ahead of their turn and are not counted.
+    /// The number of operations in flight that overtook others. They do not count as durable.
     ahead: u64,
 }
 
 impl Hints {
-    /// An operation was queued.
     pub(super) fn queue(&mut self) {
         self.queued += 1;
     }
 
-    /// The log is known to be committed as far as `committed` says.
+    /// Adds a hint, which waits for all operations that are queued now.
     pub(super) fn note(&mut self, committed: Bytes) {
         let hint = Some((self.queued, committed));
         if self.oldest.is_none() {
@@ -41,13 +42,13 @@ impl Hints {
         }
     }
 
-    /// An operation is written out of order, and no longer counts. A hint that included it waits
-    /// for one more operation instead.
+    /// Records that an operation is written out of order, and no longer counts. A hint that waited
+    /// for it waits for one more operation instead.
     pub(super) fn overtake(&mut self) {
         self.ahead += 1;
     }
 
-    /// An operation became durable. Returns the newest hint that may be written now.
+    /// Records that an operation became durable. Returns the newest hint that may be written now.
     pub(super) fn settle(&mut self) -> Option<Bytes> {
         if self.ahead > 0 {
             self.ahead -= 1;

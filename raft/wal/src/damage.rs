@@ -1,7 +1,10 @@
-//! Damage in an open log: finds it, replaces damaged entries, and retires their segments.
+//! Handles damage while the log is open: scrubs the segments, and rewrites damaged entries.
 //!
-//! A damaged segment gets no further batch. Its groups are asked to purge ([`Wal::on_damage`]), and
-//! its file is then removed instead of reused.
+//! A damaged segment is *retired*. It gets no further batch, its groups are asked to purge
+//! ([`Wal::groups_pinning_damage`]), and its file is then removed instead of reused.
+//!
+//! A log is *in doubt* if recovery found that its end may be lost. Each group must then learn from
+//! its peers what it may have acknowledged. This file records when a group has done so.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
@@ -19,7 +22,7 @@ use super::{GroupLog, Wal, outline};
 /// About how much one call of [`Wal::scrub`] reads.
 const SCRUB_BYTES: u64 = 1 << 20;
 
-/// How far a pass over the log has come. A pass begins with the default.
+/// The progress of a scrub pass over the log. A pass starts from the default value.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ScrubPosition {
     segment: u64,
@@ -29,14 +32,14 @@ pub struct ScrubPosition {
 }
 
 impl Wal {
-    /// Whether the end of the log may be lost, with votes and entries that nothing here tells of.
-    /// It lasts across restarts, until [`Wal::end_doubt`].
+    /// Whether the end of the log may be lost, with votes and entries of which no trace is left.
+    /// The doubt lasts across restarts, until [`Wal::end_doubt`].
     pub fn is_in_doubt(&self) -> bool {
         self.shared.doubt.load(Ordering::Acquire) != 0
     }
 
-    /// Declares that every group has again what it may have lost. It becomes durable after all that
-    /// is queued.
+    /// Declares that every group has recovered what it may have lost. The declaration becomes
+    /// durable after all operations that are queued now.
     ///
     /// # Errors
     /// If the log has ended.
@@ -58,7 +61,7 @@ impl Wal {
     }
 
     /// Verifies the next part of the log, and blocks on the disk. Returns the bytes that it has
-    /// read and where to go on, or `None` at the end of the pass.
+    /// read and the next position, or `None` at the end of the pass.
     pub fn scrub(&self, from: ScrubPosition) -> Option<(u64, ScrubPosition)> {
         let (segment, last) = {
             let segments = self.shared.segments.read();
@@ -69,7 +72,7 @@ impl Wal {
         let sequence = segment.sequence();
         let offset = if sequence == from.segment { from.offset } else { 0 };
         let next = self.verify(&segment, offset).unwrap_or_else(|error| {
-            // Otherwise it was freed meanwhile, and its file may be another segment by now.
+            // A freed segment's file may have been reused, so an error in it is not damage.
             if self.shared.segments.read().contains_key(&sequence) {
                 self.shared.note_damage(&segment, &error);
             }
@@ -151,8 +154,9 @@ impl GroupLog {
         self.group.state.lock().entries.damaged().collect()
     }
 
-    /// Writes each body in the place of its entry, if it is that entry. Returns the indexes of the
-    /// others. It blocks on the disk. The group must not purge or truncate meanwhile.
+    /// Overwrites damaged entries with good copies, and blocks on the disk. Returns the indexes
+    /// whose bodies were rejected, because the log has no entry of that length and fingerprint
+    /// there. The group must not purge or truncate during the call.
     ///
     /// # Errors
     /// If a write fails. The entries stay damaged.

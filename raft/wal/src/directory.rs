@@ -1,7 +1,10 @@
-//! The log's directory: its identity file, manifest, active segments and recycled files.
+//! Manages the files in the log's directory: creates, recycles and removes segment files.
 //!
-//! A segment file keeps its name; its header says which segment it holds. Files are reused in the
-//! order in which they were freed, so the sequence numbers on disk have no gap.
+//! A recycled file keeps its name, and only its header says which segment it holds. Recovery takes
+//! a gap in the sequence numbers for a lost file. So files are reused and removed in the order in
+//! which they were freed, and each removal is synced.
+//!
+//! The directory also holds the lock, the manifest, and `wal.id` with the log's random id.
 
 use std::any::Any;
 use std::collections::{BTreeSet, VecDeque};
@@ -23,24 +26,23 @@ use crate::format::{HeaderError, IDENTITY_BYTES, SEGMENT_MAGIC, decode_identity,
 const LOCK_NAME: &str = "LOCK";
 const SEGMENT_SUFFIX: &str = "wal";
 const IDENTITY_NAME: &str = "wal.id";
-/// Files kept for reuse beyond the prepared one; more are removed, so that a burst gives its space
-/// back.
+/// The most unused files to keep for reuse. The rest are removed, so that a burst's space returns.
 const FREE_FILES_MAX: usize = 4;
-/// The newest segments that may have no outline: the prepared one, and one that was just begun.
+/// How many of the newest segments may lack an outline: the prepared one, and one just begun.
 const UNOUTLINED_MAX: u64 = 2;
-/// How long the first segment of a log is at most.
+/// The size limit of a new log's first segment.
 const FIRST_BYTES_MAX: u64 = 8 * 1024 * 1024;
 
 /// How urgently a segment is needed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Need {
-    /// Soon: a file that is there already will do, if it is not of the reserve.
+    /// The segment is needed soon. Only an existing file outside the reserve is used.
     Later,
-    /// Nothing can be written without it.
+    /// Writes wait for the segment. A file is created, or taken from the reserve on a full disk.
     Now,
 }
 
-/// The directory.
+/// The log's locked directory, and its files that are not in use as segments.
 pub(super) struct Directory {
     disk: Arc<dyn Disk>,
     random: Arc<dyn Random>,
@@ -53,12 +55,12 @@ pub(super) struct Directory {
     /// Recycled files, oldest first.
     free: VecDeque<FreeFile>,
     spares: Arc<Spares>,
-    /// Dropped with the directory, which lets another process in.
+    /// Keeps other processes out of the directory until it is dropped.
     _lock: Box<dyn Any + Send + Sync>,
 }
 
 impl Directory {
-    /// Takes the directory and finds its segments, in order.
+    /// Locks the directory, and returns its segments in order.
     pub(super) fn open(
         env: &Env,
         path: &Path,
@@ -108,7 +110,7 @@ impl Directory {
             _lock: lock,
         };
         directory.spares.set_recycled(directory.free.len());
-        // The names that were found may be in memory only.
+        // An earlier process may have crashed before it synced these directory entries.
         directory.sync()?;
         Ok((directory, found.segments))
     }
@@ -120,7 +122,7 @@ impl Directory {
         let failed = |error| WalError::io("set aside the log in", path, error);
         let _lock = disk.lock(&path.join(LOCK_NAME)).map_err(failed)?;
         let names = disk.list(path).map_err(failed)?;
-        // Sequence numbers go on, because the store may have linked the old segments.
+        // Sequence numbers continue, because the store may have linked the old segments.
         let mut newest = 0;
         for name in with_suffix(&names, SEGMENT_SUFFIX).chain(with_suffix(&names, outline::SUFFIX))
         {
@@ -133,12 +135,12 @@ impl Directory {
         Manifest::create(disk, path, log, newest.max(prepared), new_doubt(&*env.random)).map(drop)
     }
 
-    /// Durably puts the log in doubt, also for the groups that had ended an earlier one.
+    /// Durably puts the log in doubt. Groups that had ended an earlier doubt are in doubt again.
     pub(super) fn begin_doubt(&mut self) -> Result<(), WalError> {
         self.manifest.set_doubt(new_doubt(&*self.random))
     }
 
-    /// Keeps a segment under another name as well, if the disk can.
+    /// Keeps a segment for inspection under a `.damaged` name, if the disk supports hard links.
     pub(super) fn keep_aside(&self, segment: &Segment) {
         let path = aside(&segment.path);
         let is_kept = self.disk.link(&segment.path, &path).is_ok();
@@ -150,7 +152,7 @@ impl Directory {
         &self.spares
     }
 
-    /// The worker that preallocates them.
+    /// Creates the worker that preallocates spare files.
     pub(super) fn allocator(&self) -> SpareAllocator {
         let spares = self.spares.clone();
         let next_name = spares.last_name(number).map_or(1, |name| name + 1);
@@ -175,22 +177,22 @@ impl Directory {
         self.give_sequence(file, sequence).map(Some)
     }
 
-    /// Makes the first segment of an empty log. It is short: a node with little to write has
-    /// little to read when it starts.
+    /// Creates the first segment of an empty log. The segment is short, so that a node with little
+    /// data has little to scan when it starts.
     pub(crate) fn prepare_first(&mut self, sequence: u64) -> Result<Segment, WalError> {
         let file = self.create(self.first_bytes())?;
         self.give_sequence(file, sequence)
     }
 
-    /// Replaces an empty segment by a longer one, for an entry that exceeds it. If the disk lacks
-    /// the space, it stays as it is.
+    /// Replaces an empty segment by a longer one, for an oversize entry. If the disk lacks the
+    /// space, the segment stays unchanged.
     pub(crate) fn enlarge(&mut self, empty: &mut Segment, bytes: u64) -> Result<(), WalError> {
         let file = loop {
             match self.create(bytes) {
                 Ok(file) => break file,
                 Err(WalError::Io { source, .. }) if is_no_space(&source) => {
-                    // The reserve cannot hold the entry, but its space can. Without this, a purge
-                    // would not help: the files that it frees are kept.
+                    // Remove unused files to make space for the large one. Otherwise a purge would
+                    // not help, because the files that it frees are kept for reuse.
                     if !self.remove_unused()? {
                         return Ok(());
                     }
@@ -234,8 +236,8 @@ impl Directory {
     fn take_made(&mut self) -> Result<Option<FreeFile>, WalError> {
         while let Some(free) = self.free.pop_front() {
             self.spares.set_recycled(self.free.len());
-            // It has another size: from another configuration, or truncated. Or it is linked, and
-            // only looked free because its header is damaged.
+            // Do not reuse a file that was truncated or has another configuration's size. Nor reuse
+            // a linked file, which only looks free because its header is damaged.
             if free.bytes == self.segment_bytes && !is_linked(&*free.file, &free.path)? {
                 return Ok(Some(free));
             }
@@ -249,7 +251,7 @@ impl Directory {
             .rename(&spare.path, &path)
             .map_err(|error| WalError::io("rename", &spare.path, error))?;
         self.sync()?;
-        // A handle need not follow its file to another name: the simulated disk's do not.
+        // Reopen the file, because the simulated disk's handles do not follow a rename.
         let file =
             self.disk.open(&path, false).map_err(|error| WalError::io("open", &path, error))?;
         let bytes = spare.bytes;
@@ -261,7 +263,7 @@ impl Directory {
         let path = self.new_path();
         let file =
             self.disk.open(&path, true).map_err(|error| WalError::io("create", &path, error))?;
-        // No spare stands in for an oversize file, so its space has to be certain.
+        // No spare can replace an oversize file, so its space must really be reserved.
         let is_oversize = bytes > self.segment_bytes;
         let reserved = if is_oversize { file.reserve(bytes) } else { file.allocate(bytes) };
         if let Err(error) = reserved {
@@ -298,8 +300,8 @@ impl Directory {
     /// Recycles a segment that no group needs. Must be called oldest first.
     pub(crate) fn recycle(&mut self, segment: &Segment) -> Result<(), WalError> {
         if is_linked(&*segment.file, &segment.path)? {
-            // Older files would be followed by a gap. They may be the reserve, so they only lose
-            // their headers, oldest first.
+            // Removing this file would leave a gap after the older free files. Those may be the
+            // reserve, so keep them and erase only their headers, oldest first.
             for free in &self.free {
                 if self.remove_outline(&free.path)? {
                     self.sync()?;
@@ -314,8 +316,8 @@ impl Directory {
             bytes: segment.capacity(),
             is_recycled: true,
         });
-        // An oversize or damaged file is never used again. Older files go before it, or they would
-        // be followed by a hole.
+        // An oversize or damaged file is never reused. Older free files are removed first, so that
+        // the sequence has no gap.
         if segment.capacity() > self.segment_bytes || segment.is_damaged() {
             while let Some(free) = self.free.pop_front() {
                 self.remove(&free.path)?;
@@ -332,7 +334,7 @@ impl Directory {
 
     /// Removes a spare or recycled file. False if there is none.
     fn remove_unused(&mut self) -> Result<bool, WalError> {
-        // Spares go first: a file that was written before needs no zeros.
+        // Remove spares first. A recycled file is worth more, because it needs no zeros.
         let Some(free) = self.spares.take().or_else(|| self.free.pop_front()) else {
             return Ok(false);
         };
@@ -340,8 +342,9 @@ impl Directory {
         self.remove(&free.path).map(|()| true)
     }
 
-    /// Synced at once: a removed file that came back after a crash would leave a hole in the
-    /// sequence. An outline without its file would look like damage.
+    /// Removes a segment file and its outline, with a sync after each. A file that came back after
+    /// a crash could leave a gap in the sequence. An outline without its file would look like
+    /// damage.
     fn remove(&self, path: &Path) -> Result<(), WalError> {
         if self.remove_outline(path)? {
             self.sync()?;
@@ -357,7 +360,7 @@ impl Directory {
 }
 
 impl Drop for Directory {
-    /// Runs before the lock is released.
+    /// Stops the allocator before the lock is released.
     fn drop(&mut self) {
         self.spares.end();
     }
@@ -403,12 +406,12 @@ fn remove_file(disk: &dyn Disk, path: &Path) -> Result<bool, WalError> {
     }
 }
 
-/// A number that no earlier doubt had.
+/// Returns a random, non-zero id for a new doubt.
 fn new_doubt(random: &dyn Random) -> u64 {
     random.next_u64() >> 1 | 1
 }
 
-/// The name of a file that the log no longer reads or removes.
+/// Returns the `.damaged` name of a file. The log neither reads nor removes files of that name.
 fn aside(path: &Path) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
     name.push(".damaged");
@@ -429,8 +432,8 @@ fn number(path: &Path) -> Option<u64> {
     path.file_stem()?.to_str()?.parse().ok()
 }
 
-/// The directory's random number. It is written if the directory is new, or if only its `segments`
-/// still have it.
+/// Returns the log's random id. Writes `wal.id` if the directory is new, or restores it from the
+/// header of one of the `segments`.
 fn identify(env: &Env, directory: &Path, segments: &BTreeSet<PathBuf>) -> Result<u64, WalError> {
     let path = directory.join(IDENTITY_NAME);
     let file = env.disk.open(&path, true).map_err(|error| WalError::io("open", &path, error))?;

@@ -1,4 +1,8 @@
-//! Sorts the files of a directory into segments and recyclable files.
+//! The first step of recovery: sorts the directory's files into segments and reusable files.
+//!
+//! A file without a valid header is usually free, but it may be a segment whose header is damaged.
+//! Reusing that file would lose acknowledged entries. So a header is restored from the segment's
+//! outline, or from the checksum salt of its first batch. A gap in the sequence is an error.
 
 use std::collections::VecDeque;
 use std::io;
@@ -25,7 +29,7 @@ pub(super) struct FreeFile {
 }
 
 impl FreeFile {
-    /// A file whose space may only be reserved.
+    /// Describes a file that is not known to have been written. Its space may only be reserved.
     pub(super) fn new(path: PathBuf, file: Arc<dyn DiskFile>, bytes: u64) -> FreeFile {
         FreeFile { path, file, bytes, is_recycled: false }
     }
@@ -51,7 +55,7 @@ impl FreeFile {
     }
 }
 
-/// The files of a directory.
+/// The segment files of a directory, classified by their headers.
 pub(super) struct Found {
     log: u64,
     /// The segments, consecutive and oldest first.
@@ -61,7 +65,8 @@ pub(super) struct Found {
 }
 
 impl Found {
-    /// Looks into the segment `files` of log `log`. Those that have an outline need not exist.
+    /// Classifies the segment `files` of log `log`. A missing file that has an outline is
+    /// recreated.
     pub(super) fn read(disk: &dyn Disk, log: u64, files: Vec<PathBuf>) -> Result<Found, WalError> {
         let mut found = Found { log, segments: Vec::new(), free: VecDeque::new() };
         for path in files {
@@ -115,7 +120,7 @@ impl Found {
     fn restore_headers(&mut self) -> Result<(), WalError> {
         let sequences = || self.segments.iter().map(|segment| segment.sequence());
         let range = sequences().min().zip(sequences().max());
-        // If more are missing than files could be, there is a hole whatever these files are.
+        // The bound keeps the search short. A wider range has a gap, whatever these files hold.
         let candidates_max = self.segments.len() + self.free.len() + 2;
         for free in std::mem::take(&mut self.free) {
             let Some((oldest, newest)) = range else {

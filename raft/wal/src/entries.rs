@@ -1,4 +1,9 @@
 //! The in-memory index of one group's entries, with a cache of recent bodies.
+//!
+//! The index maps each log index to a location in a segment. It runs ahead of the disk: an appended
+//! entry is *pending*, and stays cached, until the writer publishes its location. Truncations and
+//! purges return how many entries they removed from each segment, so that `live_segments.rs` can
+//! free segments.
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -14,14 +19,13 @@ pub(super) struct Location {
     pub(super) segment: u64,
     /// The offset of the record's header in the file.
     pub(super) offset: u32,
-    /// Bytes of the body.
     pub(super) body_bytes: u32,
-    /// Tells the entry from any other at its index.
+    /// A checksum of the body's first bytes. It distinguishes entries that had the same index.
     pub(super) fingerprint: u32,
 }
 
 impl Location {
-    /// In the segment field: not on disk yet.
+    /// The `segment` of an entry that is not on disk yet.
     const PENDING: u64 = u64::MAX;
 
     /// The location of a record with this body.
@@ -31,7 +35,7 @@ impl Location {
         Location { segment, offset, body_bytes: body.len() as u32, fingerprint }
     }
 
-    /// Whether this is the body that was written here.
+    /// Whether `body` has the length and fingerprint of the body that was written here.
     pub(super) fn fits(&self, body: &[u8]) -> bool {
         *self == Location::of(self.segment, self.offset.into(), body)
     }
@@ -41,7 +45,7 @@ impl Location {
     }
 }
 
-/// How many entries of a segment are no longer needed.
+/// Pairs of a segment's sequence number and a count of its entries that are no longer needed.
 pub(super) type DeadEntries = Vec<(u64, u64)>;
 
 /// The entries `first..end()`, without holes.
@@ -157,8 +161,8 @@ impl Entries {
         true
     }
 
-    /// Records where the writer put the entries from `first` on. Calls `live` with the segment of
-    /// each that is still needed.
+    /// Records where the writer put the entries from `first` on. Skips those that were truncated or
+    /// purged meanwhile, and calls `live` with the segment of each other entry.
     pub(super) fn publish(
         &mut self,
         first: u64,
@@ -177,7 +181,7 @@ impl Entries {
         }
     }
 
-    /// Drops the entries from `end` on. Every call is answered by one of [`Entries::cut_reached`].
+    /// Drops the entries from `end` on. One call of [`EntryIndex::truncation_written`] must follow.
     pub(super) fn truncate(&mut self, end: u64) -> DeadEntries {
         self.cuts.push_back(end);
         self.truncate_recovered(end)
@@ -233,12 +237,12 @@ impl Entries {
         }
     }
 
-    /// Forgets the bodies of entries up to `last` that are on disk.
+    /// Evicts the cached bodies of durable entries through index `last`.
     pub(super) fn evict_through(&mut self, last: u64) {
         while self.oldest_cached().is_some_and(|index| index <= last) && self.uncache_written() {}
     }
 
-    /// Forgets bodies that are on disk, oldest first, until at most `bytes` are left.
+    /// Evicts the cached bodies of durable entries, oldest first, until at most `bytes` are left.
     pub(super) fn evict_to(&mut self, bytes: usize) {
         while self.cached_bytes > bytes && self.uncache_written() {}
     }

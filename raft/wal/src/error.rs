@@ -1,4 +1,7 @@
 //! Errors of the write-ahead log.
+//!
+//! The variants separate what needs different remedies. An operator may discard damage, but a newer
+//! format or a wrong key leaves the files untouched. A failed write stops the node.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -9,7 +12,7 @@ use raft_types::{GroupId, LogIndex};
 
 use super::format::FORMAT_VERSION;
 
-/// An error of the write-ahead log. Cloned to everybody who waits for the write that failed.
+/// An error of the write-ahead log. Each operation that waits for a failed write gets a clone.
 #[derive(Clone, Debug, thiserror::Error)]
 pub enum WalError {
     /// Another process has locked the directory.
@@ -25,7 +28,7 @@ pub enum WalError {
         /// The operating system's error.
         source: Arc<io::Error>,
     },
-    /// Written by a newer version of this program.
+    /// A newer version of this program wrote the file.
     #[error("{} has format version {found}, and this build knows {FORMAT_VERSION}", path.display())]
     Version {
         /// The file.
@@ -33,18 +36,18 @@ pub enum WalError {
         /// The version it names.
         found: u32,
     },
-    /// The file is corrupt. At a start, that means that no outline tells what it had.
+    /// The file is corrupt. During recovery, this means that no outline covers the damage.
     #[error("{} is damaged at offset {offset}: {reason}", path.display())]
     Damaged {
         /// The file.
         path: PathBuf,
         /// Where, in bytes from its start.
         offset: u64,
-        /// The evidence.
+        /// What shows that the file is damaged.
         reason: String,
     },
-    /// A whole record of a kind that this build does not know. The file stays as it is: cutting the
-    /// record off would lose what a newer version has acknowledged.
+    /// An intact record of a kind that this build does not know. The file stays unchanged, because
+    /// truncating it would lose what a newer version has acknowledged.
     #[error(
         "{} has a record of kind {kind} at offset {offset}, and this build (log format \
          {FORMAT_VERSION}) does not know that kind: start the version that wrote it", path.display()
@@ -85,7 +88,7 @@ pub enum WalError {
     /// The log was closed cleanly.
     #[error("the write-ahead log is closed")]
     Closed,
-    /// The handle is of a group that was forgotten since.
+    /// The handle's group was deleted from the log.
     #[error("group {0} was forgotten")]
     Forgotten(GroupId),
     /// An append that would leave a hole.
@@ -107,7 +110,8 @@ pub enum WalError {
 }
 
 impl WalError {
-    /// Whether [`WalOptions::discards_damage`](super::WalOptions::discards_damage) gets past it.
+    /// Whether [`WalOptions::discards_damage`](super::WalOptions::discards_damage) would let the
+    /// log open despite this error.
     pub fn is_damage(&self) -> bool {
         matches!(self, WalError::Damaged { .. } | WalError::Missing { .. })
     }

@@ -1,8 +1,8 @@
 //! The on-disk format of the log. All numbers are little-endian.
 //!
 //! ```text
-//! directory    wal.id            identity: magic, format version, the directory's random number, CRC
-//!           wal.manifest      how far the log has come: see `manifest.rs`
+//! directory wal.id            identity: magic, format version, CRC, the log's random id
+//!           wal.manifest      the newest segment and a durable batch: see `manifest.rs`
 //!           00000001.wal …    segments, each a header block and then batches
 //!           00000001.outline  a second copy of all but the entries' bodies: see `outline.rs`
 //! batch     crc u32, tag u32, number u64, body length u32, records u32, then its records; starts at a multiple of 8
@@ -24,8 +24,7 @@ use raft_env::encryption::{Cipher, Context, Purpose};
 
 use super::WalOptions;
 
-/// The version in the identity file and in every segment. An older one would be read; there is none
-/// yet.
+/// The format version in the identity file, the manifest and every segment.
 pub(super) const FORMAT_VERSION: u32 = 1;
 /// The header has a disk block of its own, so that rewriting it can tear nothing else.
 pub(super) const SEGMENT_HEADER_BYTES: u64 = 4096;
@@ -33,7 +32,7 @@ pub(super) const IDENTITY_BYTES: usize = 24;
 pub(super) const MANIFEST_USED: usize = 57;
 pub(super) const BATCH_HEADER_BYTES: usize = 24;
 pub(super) const RECORD_HEADER_BYTES: usize = 25;
-/// Batches start at multiples of this, which makes looking for one cheap.
+/// Batches start at multiples of this, which makes the search for one cheaper.
 pub(super) const BATCH_ALIGNMENT: usize = 8;
 
 /// Any larger number is corruption. So arithmetic on decoded numbers cannot overflow.
@@ -63,7 +62,7 @@ pub(super) enum RecordKind {
     Committed = 6,
     /// Batches of a segment, in its outline.
     Outline = 7,
-    /// The doubt whose number is the index has ended for the group.
+    /// The group is no longer in doubt. The record's index is the id of that doubt.
     Certain = 8,
 }
 
@@ -88,7 +87,7 @@ impl RecordKind {
 pub(super) enum HeaderError {
     /// Not a header, or a damaged one.
     Invalid,
-    /// Of a version this build does not know.
+    /// The header has a format version that this build does not know.
     Version(u32),
 }
 
@@ -112,7 +111,7 @@ pub(super) fn decode_identity(bytes: &[u8; IDENTITY_BYTES]) -> Result<u64, Heade
 pub(super) struct SegmentHeader {
     /// The log's id, from the identity file.
     pub(super) log: u64,
-    /// Position among the segments; grows by one.
+    /// The segment's number, one higher than its predecessor's.
     pub(super) sequence: u64,
     /// Bytes of the file, header included.
     pub(super) capacity: u64,
@@ -157,7 +156,7 @@ pub(super) struct ManifestSlot {
     pub(super) prepared: u64,
     /// A batch that is known to be durable.
     pub(super) sealed: u64,
-    /// Numbers the log's current doubt, or is 0. See [`Wal::is_in_doubt`](super::Wal::is_in_doubt).
+    /// The id of the current doubt, or 0. See [`Wal::is_in_doubt`](super::Wal::is_in_doubt).
     pub(super) doubt: u64,
     /// Whether the newest segment may have batches.
     pub(super) is_begun: bool,
@@ -196,8 +195,10 @@ impl ManifestSlot {
     }
 }
 
-/// Identity, manifest and segment headers share their first 16 bytes: magic, version, CRC of all
-/// with the CRC as zero. A header whose CRC fits this version is this version's, whatever it says.
+/// Checks the 16 bytes that identity, manifest and segment headers share: magic, version and CRC.
+///
+/// The CRC covers the whole header, with its own field as zero. It is computed here with this
+/// build's version number, so a damaged version field is not mistaken for a newer format.
 fn check_header(bytes: &[u8], magic: &[u8; 8]) -> Result<(), HeaderError> {
     let start = [&magic[..], &FORMAT_VERSION.to_le_bytes(), &[0; 4]].concat();
     let is_own = crc32c::crc32c_append(crc32c::crc32c(&start), &bytes[16..]) == u32_at(bytes, 12);
@@ -208,7 +209,7 @@ fn check_header(bytes: &[u8], magic: &[u8; 8]) -> Result<(), HeaderError> {
     if is_own { Ok(()) } else { Err(HeaderError::Version(version)) }
 }
 
-/// Where the CRCs of a segment start from. Different for 2^32 sequence numbers in a row.
+/// Returns the seed of a segment's CRCs. It differs for 2^32 consecutive sequence numbers.
 pub(super) fn salt(log: u64, sequence: u64) -> u32 {
     ((log ^ (log >> 32)) as u32).wrapping_add(sequence as u32)
 }
@@ -263,13 +264,13 @@ impl BatchHeader {
     }
 }
 
-/// The start of a record, and with [`encode_record`] and [`decode_record`] the whole of it.
+/// The header of a record. [`encode_record`] and [`decode_record`] handle whole records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct RecordHeader {
     pub(crate) kind: RecordKind,
     pub(crate) group: u64,
     pub(crate) index: u64,
-    /// Without the overhead of encryption.
+    /// The length of the plaintext body.
     pub(crate) body_bytes: u32,
 }
 

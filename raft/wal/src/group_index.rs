@@ -1,4 +1,7 @@
-//! The in-memory state of one group's log.
+//! The in-memory state of one group's log: its entries, vote, purge point and commit hint.
+//!
+//! Raft reads this state without touching the disk. The group's handles (`group_log.rs`) and the
+//! writer share it under one lock, and recovery (`replay.rs`) rebuilds it from the segments.
 
 use std::sync::Arc;
 
@@ -23,7 +26,7 @@ pub(super) struct GroupIndexState {
     /// The last purged index and the caller's description of it.
     pub(super) purged: Option<(LogIndex, Bytes)>,
     pub(super) committed: Option<Bytes>,
-    /// The last doubt that has ended for this group.
+    /// The id of the last doubt that has ended for this group (`damage.rs`).
     pub(super) certain: u64,
     pub(super) hints: Hints,
     pub(super) retention: Retention,
@@ -31,7 +34,7 @@ pub(super) struct GroupIndexState {
 }
 
 impl GroupIndexState {
-    /// The index that the next entry must have; none if any will do.
+    /// The index that the next entry must have, or `None` if a new log may start anywhere.
     pub(super) fn next_index(&self) -> Option<u64> {
         if !self.entries.is_empty() {
             return Some(self.entries.end());

@@ -1,5 +1,7 @@
-//! The handle through which one Raft group writes and reads its part of the log. Recent entries
-//! come from memory, older ones from their segments.
+//! The handle through which one Raft group writes and reads its part of the shared log.
+//!
+//! A write changes the group's in-memory index and queues an operation for the writer, so it never
+//! blocks on the disk. Reads take recent entries from memory, and older ones from their segments.
 
 use std::ops::Range;
 use std::sync::Arc;
@@ -15,9 +17,11 @@ use super::group_index::{GroupIndex, GroupIndexState};
 use super::options::WalOptions;
 use super::shared::{Action, Done, Op, Shared};
 
-/// A handle to one group's log; clones share it. Calls return once memory has taken the
-/// operation; it is durable when its [`Done`] is called. All operations of a node become durable
-/// in the order of the calls.
+/// A handle to one group's log; clones share it.
+///
+/// A write returns once it is queued, and is durable when its [`DurableCallback`] is called. A
+/// node's operations become durable in the order of the calls, except on a full disk
+/// (`capacity.rs`).
 #[derive(Clone)]
 pub struct GroupLog {
     pub(super) shared: Arc<Shared>,
@@ -26,7 +30,7 @@ pub struct GroupLog {
 }
 
 impl GroupLog {
-    /// The group's id.
+    /// The group that this handle belongs to.
     pub fn id(&self) -> GroupId {
         self.group.id
     }
@@ -80,7 +84,7 @@ impl GroupLog {
         Ok(())
     }
 
-    /// Notes how far the log is known to be committed. A hint: it becomes durable with a later
+    /// Records how far the log is known to be committed. This is only a hint: it goes with a later
     /// batch, after everything that was queued before it, and costs no sync of its own.
     pub fn save_committed(&self, committed: Bytes) -> Result<(), WalError> {
         let mut state = self.lock()?;
@@ -223,8 +227,8 @@ impl GroupLog {
         }
     }
 
-    /// The entries of `range` that exist, as many as fit into `max_bytes` and at least one. Reads
-    /// of older entries block on the disk, mostly on the page cache.
+    /// Reads the existing entries of `range`, up to `max_bytes` but at least one. Reading an entry
+    /// that is not cached blocks on the disk.
     pub fn read(&self, range: Range<u64>, max_bytes: usize) -> Result<Run, WalError> {
         loop {
             let (first, sources) = self.find(range.clone(), max_bytes);
@@ -235,8 +239,8 @@ impl GroupLog {
                     Source::Memory(body) => bodies.push(body),
                     Source::Disk(location) => match self.read_disk(index, location) {
                         Ok(Some(body)) => bodies.push(body),
-                        // Purged or replaced while we read, and its segment perhaps reused: look
-                        // again.
+                        // The entry was purged or replaced during the read, and its segment may
+                        // have been reused. Start again.
                         _ if !self.is_at(index, location) => {
                             has_moved = true;
                             break;
@@ -283,7 +287,7 @@ impl GroupLog {
         self.group.state.lock().entries.location(index) == Some(location)
     }
 
-    /// None if the segment is not in use any more.
+    /// Returns `None` if the segment has been freed. A failed read marks the entry as damaged.
     fn read_disk(&self, index: u64, location: Location) -> Result<Option<Bytes>, WalError> {
         let segment = self.shared.segments.read().get(&location.segment).cloned();
         let Some(segment) = segment else {
@@ -305,7 +309,7 @@ impl GroupLog {
 pub struct Run {
     /// The index of the first one.
     pub first: LogIndex,
-    /// Their bodies.
+    /// The entries' bodies, in index order.
     pub bodies: Vec<Bytes>,
 }
 

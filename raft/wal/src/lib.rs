@@ -1,19 +1,53 @@
 //! The write-ahead log (WAL) that all Raft groups of a node share.
 //!
-//! Votes and entries are durable here before they are acknowledged. With one log, one sync serves
-//! all groups: everything queued during a sync shares the next one.
+//! # The problem
 //!
-//! - [`Wal::open`] locks the directory, replays it and truncates a torn tail. It takes what damaged
-//!   segments said from their outlines, and [`GroupLog::damaged`] names the entries that are lost.
-//! - [`Wal::group`] returns the handle through which a group appends, votes, truncates, purges and
-//!   reads.
-//! - [`Wal::pressure`] names the groups that should purge to free the oldest segments.
+//! Raft must sync a vote or an entry before it acknowledges it. A node hosts thousands of groups,
+//! and a file for each would need a sync for each. So all groups append to one log. Everything that
+//! is queued during one sync shares the next one (group commit). The price is that the groups'
+//! entries are interleaved, so one slow group can keep old files in use.
+//!
+//! # The data structure
+//!
+//! The log is a sequence of preallocated files, the *segments*, of 64 MiB by default. A segment
+//! holds *batches*, one for each write and sync. A batch holds *records*: entries, votes,
+//! truncations and purges. In memory, each group has an index of its entries' locations.
+//!
+//! ```text
+//!  GroupLog 7 --+                             segment 4           segment 5 (active)
+//!  GroupLog 8 --+--> queue --> writer -->  [ .. | batch 90 ]  [ batch 91 | batch 92 | free ]
+//!  GroupLog 9 --+                                                        /          \
+//!                                                            [ 7: entry 41 | 9: vote ]
+//!  index of group 7:  entry 40 -> segment 4,  entry 41 -> segment 5
+//! ```
+//!
+//! Segments are freed oldest first, once no group needs an entry in them, and their files are
+//! reused. Each segment has an *outline*, a second copy of everything but the entries' bodies.
+//!
+//! # An example
+//!
+//! 1. During the sync of batch 91, group 7 appends entry 41 of 1,000 bytes, and group 9 saves a
+//!    vote of 20 bytes. Both calls return at once, and entry 41 is readable from memory.
+//! 2. The writer encodes both as batch 92. With a batch header of 24 bytes and two record headers
+//!    of 25, that is 1,094 bytes. It writes and syncs once, and calls both callbacks.
+//! 3. After a crash during that write, recovery finds batch 92 invalid and no batch after it. It
+//!    drops the batch, which was never acknowledged.
+//! 4. Without a crash, group 7 later checkpoints and purges through entry 40. Suppose that this was
+//!    the last needed entry of segment 4, the oldest. The writer copies the current votes and purge
+//!    records from there to the end of the log, and recycles the file.
+//!
+//! # The interface
+//!
+//! - [`Wal::open`] locks the directory and replays it. It replays damaged batches from their
+//!   outlines, and [`GroupLog::damaged`] lists the entries whose bodies are lost.
+//! - [`Wal::group`] returns a group's handle, which appends, votes, truncates, purges and reads.
+//! - [`Wal::groups_to_purge`] lists the groups that keep the oldest segments in use.
 //! - [`Wal::space`] reports a full disk. Writes then wait and do not fail.
-//! - [`Wal::link`] lets the store keep a segment.
-//! - [`Wal::tick`] seals an idle log.
+//! - [`Wal::link`] lets the checkpoint store keep a segment, instead of copying its payloads.
+//! - [`Wal::tick`] writes the outline, and records that an idle log's last batch is durable.
 //! - [`Wal::until_failed`] reports a failed write or sync, which ends the log.
 //!
-//! The log does not interpret entries, decide when to purge, or retry.
+//! The log does not interpret entries, decide when to purge, or retry a failed sync.
 //!
 //! A write goes from `group_log.rs` (cache, queue) through `writer` (batch, sync, callbacks) to
 //! `segment.rs`. `format.rs` defines the bytes. Recovery goes through `discovery.rs`, `scan.rs` and
@@ -69,7 +103,7 @@ pub use space::LogSpace;
 pub use stats::{BatchObserver, BatchStats, WalBatches, WalStats};
 use writer::Writer;
 
-/// The log of a node; clones share it. The writer ends with the last of its handles.
+/// The log of a node. Clones share it, and the writer stops when the last handle is dropped.
 #[derive(Clone)]
 pub struct Wal {
     shared: Arc<Shared>,
@@ -126,7 +160,7 @@ impl Wal {
         Ok(Wal { shared, waker, allocator })
     }
 
-    /// The log of a group, empty if it is not known yet.
+    /// Returns the log of a group, and creates an empty one if the group is unknown.
     pub fn group(&self, id: GroupId) -> GroupLog {
         let known = self.shared.groups.read().get(&id).cloned();
         let group = known.unwrap_or_else(|| {
@@ -137,13 +171,12 @@ impl Wal {
         self.handle(group)
     }
 
-    /// The log of a group, if it is known.
+    /// Returns the log of a group, without creating it.
     pub fn find(&self, id: GroupId) -> Option<GroupLog> {
         self.shared.groups.read().get(&id).cloned().map(|group| self.handle(group))
     }
 
-    /// The groups that are known: those with anything in the log, and those asked for by
-    /// [`Wal::group`].
+    /// Lists the groups that have records in the log, or that [`Wal::group`] has created.
     pub fn groups(&self) -> Vec<GroupId> {
         self.shared.groups.read().keys().copied().collect()
     }
@@ -173,7 +206,7 @@ impl Wal {
         self.shared.counters.snapshot(queued)
     }
 
-    /// How large its batches were and how long they took.
+    /// Returns histograms of the batches' sizes and durations.
     pub fn batches(&self) -> WalBatches {
         self.shared.counters.batches()
     }
@@ -190,8 +223,8 @@ impl Wal {
         self.shared.check().err().unwrap_or(WalError::Closed)
     }
 
-    /// Call this about once a second. It has the outline written, seals the last batch of an idle
-    /// log, and retries if the disk was full.
+    /// Does the periodic work; call it about once a second. It schedules a write of the outline,
+    /// seals the last batch of an idle log (`manifest.rs`), and retries after a full disk.
     ///
     /// # Errors
     /// If the log has ended.

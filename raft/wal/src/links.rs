@@ -1,7 +1,9 @@
-//! Lets the store keep a segment under a second name, a hard link.
+//! Lets the checkpoint store keep a segment under a second name, a hard link.
 //!
-//! The records of a stream then stay where the log wrote them. The log frees such a segment in the
-//! usual order, but removes its own name instead of reusing the file (`directory.rs`).
+//! A stream's records can then stay where the log wrote them, and are not written a second time to
+//! a payload file. The log frees a linked segment in the usual order, but removes its own name
+//! instead of reusing the file (`directory.rs`). The store's side is
+//! `raft/src/store/blobs/segments`.
 
 use std::io;
 use std::ops::Range;
@@ -18,10 +20,10 @@ use super::{GroupLog, LogSpace, Wal};
 
 /// Shorter extents are not kept: each costs a read, and partly used disk blocks at its ends.
 const EXTENT_BYTES_MIN: u64 = 16 << 10;
-/// That limit is lower for small segments, which may hold this many extents.
+/// With small segments, the minimum is the segment size divided by this number.
 const EXTENTS_PER_SEGMENT: u64 = 1_024;
 
-/// Where an entry's bytes are.
+/// A byte range of a segment that holds an entry's body, or a part of it.
 #[derive(Clone, Copy, Debug)]
 pub struct Extent {
     /// The segment's sequence number, from 1.
@@ -76,7 +78,8 @@ impl Wal {
     pub fn link(&self, disk: &dyn Disk, segment: u64, path: &Path) -> io::Result<()> {
         let find = || self.shared.segments.read().get(&segment).cloned();
         disk.link(&find().ok_or(io::ErrorKind::NotFound)?.path, path)?;
-        // The writer takes a segment from this list before it counts the links.
+        // The writer removes a segment from this map before it counts the file's links. So a
+        // segment that is still here will not be reused.
         if find().is_none() {
             disk.remove_file(path)?;
             return Err(io::ErrorKind::NotFound.into());
@@ -84,7 +87,8 @@ impl Wal {
         Ok(())
     }
 
-    /// The oldest segment that the log has not freed. Older linked ones have durably left it.
+    /// The oldest segment that the log has not freed. The log has durably removed its own names of
+    /// older linked segments.
     pub fn first_segment(&self) -> u64 {
         self.shared.first_segment.load(Ordering::Acquire)
     }

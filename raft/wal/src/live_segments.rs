@@ -39,7 +39,7 @@ pub(super) struct Live {
     uses: VecDeque<Use>,
     /// The latest durable marks, and their segments.
     marks: FxHashMap<MarkKey, Mark>,
-    /// Marks to write with the next batch. Ordered, so that a simulation repeats itself.
+    /// Marks to write with the next batch. The map is ordered to keep the simulation deterministic.
     carry: BTreeMap<MarkKey, (u64, Bytes)>,
 }
 
@@ -60,7 +60,7 @@ impl Live {
         self.uses.len()
     }
 
-    /// `segment` is written from now on.
+    /// Makes `segment` the active segment.
     pub(super) fn advance(&mut self, segment: Arc<Segment>) {
         self.uses.push_back(Use { segment, entries: 0, marks: FxHashSet::default() });
     }
@@ -80,7 +80,7 @@ impl Live {
         }
     }
 
-    /// A mark became durable in `segment`.
+    /// Records that a mark became durable in `segment`.
     pub(super) fn set_mark(
         &mut self,
         group: GroupId,
@@ -94,7 +94,7 @@ impl Live {
         self.marks.insert((group, kind), mark);
     }
 
-    /// A group's deletion became durable.
+    /// Drops a group's marks, once its deletion is durable.
     pub(super) fn forget(&mut self, group: GroupId) {
         for kind in MARK_KINDS {
             self.marks.remove(&(group, kind));
@@ -102,12 +102,13 @@ impl Live {
         }
     }
 
-    /// Has a commit hint written with the next batch, whenever that is.
+    /// Adds a commit hint to the next batch, without causing a batch.
     pub(super) fn hint_committed(&mut self, group: GroupId, body: Bytes) {
         self.carry.insert((group, RecordKind::Committed), (0, body));
     }
 
-    /// The body bytes and the number of records that [`Live::take_carry`] would return.
+    /// The body bytes and the number of records that [`LiveSegments::take_pending_marks`] would
+    /// return.
     pub(super) fn carry_size(&self) -> (usize, usize) {
         let bodies = self.carry.values().map(|(_, body)| body.len());
         (bodies.sum(), self.carry.len())
@@ -121,8 +122,8 @@ impl Live {
             .collect()
     }
 
-    /// The oldest segment if nothing needs it any more. Asks for its marks to be written again if
-    /// only they do.
+    /// Removes and returns the oldest segment if nothing needs it. If only marks need it, they are
+    /// scheduled to be written again, and a later call returns the segment.
     pub(super) fn take_unneeded(&mut self) -> Option<Arc<Segment>> {
         let oldest = self.uses.front()?;
         if self.uses.len() == 1 || oldest.entries > 0 {
@@ -135,7 +136,7 @@ impl Live {
                 && mark.segment == sequence
             {
                 is_needed = true;
-                // A newer hint that waits already must not be replaced.
+                // A newer commit hint may already be pending, and must not be replaced.
                 let value = (mark.index, mark.body.clone());
                 self.carry.entry(*key).or_insert(value);
             }
@@ -146,8 +147,7 @@ impl Live {
         self.uses.pop_front().map(|unneeded| unneeded.segment)
     }
 
-    /// Whether the oldest segment was found to be held by marks alone, which wait to be written
-    /// again.
+    /// Whether the oldest segment has no needed entries, and marks are waiting to be written.
     pub(super) fn is_held_by_marks(&self) -> bool {
         let oldest = self.uses.front();
         self.uses.len() > 1

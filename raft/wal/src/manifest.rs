@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! wal.manifest   two slots of 4,096 bytes, written in turn: magic, format version, CRC,
-//!                the directory's number, count u64, prepared u64, sealed u64, doubt u64, begun u8
+//!                the log's id, count u64, prepared u64, sealed u64, doubt u64, begun u8
 //! ```
 //!
 //! *Prepared* is the newest segment. Without it, a log that lost its newest files would look like a
@@ -71,7 +71,7 @@ impl Manifest {
         Ok(newest.map(|slot| Manifest { path, file, slot }))
     }
 
-    /// Makes the manifest of a directory that has none. A crash leaves a whole one, or none.
+    /// Creates the manifest atomically, by writing a temporary file and renaming it.
     pub(super) fn create(
         disk: &dyn Disk,
         directory: &Path,
@@ -89,7 +89,7 @@ impl Manifest {
         let slot = manifest.slot;
         disk.rename(&new, &path).map_err(|error| WalError::io("rename", &new, error))?;
         disk.sync_dir(directory).map_err(|error| WalError::io("sync", directory, error))?;
-        // A handle need not follow its file to another name: the simulated disk's do not.
+        // Reopen the file, because the simulated disk's handles do not follow a rename.
         let file = disk.open(&path, false).map_err(|error| WalError::io("open", &path, error))?;
         Ok(Manifest { path, file, slot })
     }
@@ -104,12 +104,12 @@ impl Manifest {
         self.slot.sealed
     }
 
-    /// The number of the current doubt; 0 if there is none.
+    /// The id of the current doubt (see `damage.rs`), or 0 if there is none.
     pub(super) fn doubt(&self) -> u64 {
         self.slot.doubt
     }
 
-    /// Durably sets that number. Both slots get it, in case one is damaged later.
+    /// Durably sets the id of the doubt. Both slots get it, in case one is damaged later.
     pub(super) fn set_doubt(&mut self, doubt: u64) -> Result<(), WalError> {
         (0..SLOTS).try_for_each(|_| self.write(ManifestSlot { doubt, ..self.slot }))
     }
@@ -119,17 +119,17 @@ impl Manifest {
         self.slot.prepared.saturating_sub((!self.slot.is_begun).into())
     }
 
-    /// Notes that segment `begun` is the newest, and may have batches; durable when it returns.
+    /// Durably records that segment `begun` is the newest, and may have batches.
     pub(super) fn begin(&mut self, begun: u64) -> Result<(), WalError> {
         self.write(ManifestSlot { prepared: begun, is_begun: true, ..self.slot })
     }
 
-    /// Notes that segment `prepared` is the newest, and has no batch yet; durable when it returns.
+    /// Durably records that segment `prepared` is the newest, and has no batch yet.
     pub(super) fn prepare(&mut self, prepared: u64) -> Result<(), WalError> {
         self.write(ManifestSlot { prepared, is_begun: false, ..self.slot })
     }
 
-    /// Notes that batch `sealed` is durable; durable itself when it returns.
+    /// Durably records that batch `sealed` is durable.
     pub(super) fn seal(&mut self, sealed: u64) -> Result<(), WalError> {
         self.write(ManifestSlot { sealed, ..self.slot })
     }
@@ -157,12 +157,10 @@ pub(super) struct Seals {
 }
 
 impl Seals {
-    /// Batch `number` is durable.
     pub(super) fn durable(&self, number: u64) {
         self.durable.store(number, Ordering::Relaxed);
     }
 
-    /// Batch `number` is sealed.
     pub(super) fn sealed(&self, number: u64) {
         self.durable(number);
         self.sealed.store(number, Ordering::Relaxed);

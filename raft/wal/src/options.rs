@@ -1,4 +1,6 @@
-//! Sizes and limits of the log.
+//! The configuration of the log: the segment size, and the bounds on its disk space and memory.
+//!
+//! The caller passes it to `Wal::open`. Tests use tiny values to reach every bound quickly.
 
 use bytes::Bytes;
 use raft_env::encryption::Cipher;
@@ -6,39 +8,40 @@ use raft_env::encryption::Cipher;
 use super::format::{self, BATCH_HEADER_BYTES, RECORD_HEADER_BYTES, SEGMENT_HEADER_BYTES};
 use super::stats::BatchObserver;
 
-/// Sizes and bounds.
+/// The sizes and bounds with which a log is opened.
 #[derive(Clone)]
 pub struct WalOptions {
     /// Bytes of a segment file: at least [`WalOptions::SEGMENT_BYTES_MIN`], at most 2 GiB. An
     /// entry that exceeds it gets an oversize segment.
     pub segment_bytes: u64,
-    /// With more segments than this in use, [`Wal::pressure`](super::Wal::pressure) names groups.
+    /// With more segments than this in use, groups are asked to purge. See
+    /// [`Wal::groups_to_purge`](super::Wal::groups_to_purge).
     pub live_segments_budget: usize,
     /// A new segment must leave this much of the disk free, for the checkpoints that purge the log.
     pub headroom_bytes: u64,
-    /// Recent entries kept in memory for one group. Entries that are not durable yet come on top.
+    /// The cache limit for one group's entries. Entries that are not durable yet may exceed it.
     pub group_cache_bytes: usize,
-    /// Recent entries kept in memory for all groups.
+    /// The cache limit for the entries of all groups together.
     pub node_cache_bytes: usize,
     /// With more than this queued,
     /// [`GroupLog::wait_for_capacity`](super::GroupLog::wait_for_capacity) waits.
     pub queue_bytes_max: usize,
-    /// Whether a log that is damaged beyond its outlines opens in doubt, instead of being rejected.
-    /// It ends before damage in its last segment. For any other, all of it is set aside.
+    /// Whether a log with damage that no outline covers opens in doubt, instead of being rejected.
+    /// Damage in the last segment truncates the log there. Other damage sets the whole log aside.
     pub discards_damage: bool,
     /// Called after each batch, for metrics.
     pub observer: Option<BatchObserver>,
 }
 
 impl WalOptions {
-    /// Small enough for tests that want many segments.
+    /// The smallest segment size, for tests that need many segments.
     pub const SEGMENT_BYTES_MIN: u64 = 16 * 1024;
     /// Offsets within a segment have 32 bits.
     pub(crate) const SEGMENT_BYTES_MAX: u64 = 2 * 1024 * 1024 * 1024;
     /// The longest entry.
     pub const ENTRY_BYTES_MAX: usize = 1024 * 1024 * 1024;
 
-    /// How many of the bodies go into an empty segment together. One that exceeds it goes alone.
+    /// Counts the leading bodies that fit into one empty segment. An oversize body goes alone.
     pub(super) fn bodies_of_segment(&self, bodies: &[Bytes], cipher: &Cipher) -> usize {
         let mut left = self.body_bytes_max() + RECORD_HEADER_BYTES;
         let fits = |body: &&Bytes| {
@@ -48,7 +51,7 @@ impl WalOptions {
         bodies.iter().take_while(fits).count().max(1).min(bodies.len())
     }
 
-    /// The longest entry that a segment of the usual size holds.
+    /// The longest entry that a segment of the configured size holds.
     fn body_bytes_max(&self) -> usize {
         let headers = SEGMENT_HEADER_BYTES as usize + BATCH_HEADER_BYTES + RECORD_HEADER_BYTES;
         self.segment_bytes as usize - headers - format::BATCH_ALIGNMENT

@@ -1,4 +1,4 @@
-//! An outline is a second copy of what a segment says, without the bodies of its entries.
+//! An outline is a second copy of a segment's records, without the bodies of its entries.
 //!
 //! With it, recovery knows exactly what a damaged, short or missing segment had. Votes, purges and
 //! truncations come back from the outline. Only the bodies of entries must come from other
@@ -12,8 +12,8 @@
 //!                    and the body unless it is an entry
 //! ```
 //!
-//! No commit waits for an outline. It has only durable batches, and gets them within a second.
-//! Recovery writes again what an outline lacks.
+//! No commit waits for an outline. It holds only durable batches, and normally gets them within a
+//! second. Recovery adds the batches that an outline lacks.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -35,12 +35,12 @@ use super::segment::Segment;
 
 pub(super) const SUFFIX: &str = "outline";
 
-/// The outline of the segment in this file.
+/// Returns the path of the outline that belongs to a segment file.
 pub(super) fn path(segment: &Path) -> PathBuf {
     segment.with_extension(SUFFIX)
 }
 
-/// A record of a segment.
+/// The outline's copy of one record.
 pub(super) struct Item {
     pub(super) kind: RecordKind,
     pub(super) group: u64,
@@ -50,7 +50,7 @@ pub(super) struct Item {
     pub(super) body: Bytes,
 }
 
-/// A batch as its outline has it.
+/// The outline's copy of one batch.
 pub(super) struct OutlinedBatch {
     pub(super) number: u64,
     /// Where the next batch begins.
@@ -94,7 +94,7 @@ pub(super) fn read(
 ) -> (Vec<OutlinedBatch>, u64) {
     let whole = || {
         let file = disk.open(&path(&segment.path), false).ok()?;
-        // An item is barely longer than its record.
+        // An item is barely longer than its record, so this bound fits any valid outline.
         let mut bytes = vec![0; file.len().ok()?.min(4 * segment.header.capacity) as usize];
         file.read_exact_at(&mut bytes, 0).ok()?;
         (SegmentHeader::decode(&bytes) == Ok(segment.header)).then_some(bytes)
@@ -123,7 +123,7 @@ pub(super) fn read(
 #[derive(Default)]
 pub(super) struct OutlineWriter {
     file: Option<Arc<dyn DiskFile>>,
-    /// The batches in the file, and those in `durable`.
+    /// The number of batches in the file. `waiting` counts those that are still in `durable`.
     written: u64,
     waiting: u64,
     durable: Vec<u8>,
@@ -132,7 +132,7 @@ pub(super) struct OutlineWriter {
 }
 
 impl OutlineWriter {
-    /// Continues an outline that has this many batches.
+    /// Continues an outline whose file already has `batches` batches.
     pub(super) fn after(batches: usize) -> OutlineWriter {
         OutlineWriter { written: batches as u64, ..OutlineWriter::default() }
     }
@@ -168,7 +168,7 @@ impl OutlineWriter {
         self.waiting += 1;
     }
 
-    /// Hands the durable batches to the operating system. On a full disk they stay here.
+    /// Writes the waiting batches without a sync. On a full disk they stay in memory.
     pub(super) fn write(&mut self, outlines: &Outlines, segment: &Segment) -> Result<(), WalError> {
         let path = path(&segment.path);
         match self.try_write(outlines, segment, &path) {
@@ -226,7 +226,7 @@ impl Outlines {
         Outlines { disk, cipher, directory: directory.to_owned(), unsynced: Mutex::default() }
     }
 
-    /// Makes durable what was written. The writer of a busy log leaves this to another worker.
+    /// Syncs the written outlines. In a busy log the spare allocator calls this, not the writer.
     pub(super) fn sync(&self) -> Result<(), WalError> {
         let Unsynced { files, has_new_name } = std::mem::take(&mut *self.unsynced.lock());
         let mut synced = files.values().try_for_each(|file| file.sync_data());

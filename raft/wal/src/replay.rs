@@ -1,11 +1,14 @@
-//! Recovery: replays the records of all segments, and truncates the unsynced tail.
+//! Recovery: replays the records of all segments to rebuild each group's in-memory index.
 //!
-//! A batch that cannot be read is one of four things:
-//! - It is in the outline. It is replayed from there, and only the bodies of entries may be lost.
-//! - It is the last one, and not sealed: a torn write, which was never acknowledged.
-//! - It is too new for the outline, and its file is short or missing. The log ends there, and is
-//!   *in doubt*.
-//! - Otherwise nothing tells what it had, and the log is rejected.
+//! Recovery must tell a torn write, which is safe to drop, from the loss of acknowledged data. For
+//! a batch that cannot be read, there are four cases:
+//! - The segment's outline has a copy. The batch is replayed from there, and only the bodies of
+//!   entries may be lost.
+//! - The batch is the last one, and the manifest has not *sealed* it as durable. It is a torn
+//!   write, which was never acknowledged.
+//! - The batch is too new for the outline, and its file is short or missing. The log ends there and
+//!   is *in doubt*: each group must ask its peers what it may have lost.
+//! - Otherwise the batch's contents are unknown, and the log is rejected.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -39,8 +42,8 @@ pub(super) struct Recovered {
     pub(super) tail: Tail,
 }
 
-/// Reads all segments and leaves the last one ready to be written. With `may_cut`, damage in the
-/// last one that no outline covers ends the log.
+/// Replays all segments, and leaves the last one ready for writing. With `may_truncate`, damage in
+/// the last segment that no outline covers truncates the log, instead of being an error.
 pub(super) fn replay(
     directory: &mut Directory,
     mut segments: Vec<Segment>,
@@ -81,7 +84,7 @@ pub(super) fn replay(
         directory.keep_aside(next);
     }
     if is_cut_off {
-        // What follows must never pass for the sequel of a new batch.
+        // Retire the segment, so that its old batches never seem to follow a new batch.
         active.note_damage(&end.error("batches may follow"));
     }
     let is_unfit = |next: &Segment| next.is_damaged() || !directory.has_current_size(next);
@@ -140,7 +143,7 @@ fn is_empty(segment: &Segment, cipher: &Cipher) -> Result<bool, WalError> {
         && scanner.later_batch(SEGMENT_HEADER_BYTES)?.is_none())
 }
 
-/// A sealed batch was durable and outlined. A log that ends before it has lost both copies.
+/// Rejects a log that ends before its sealed batch. Both copies of a durable batch are then lost.
 fn reject_lost_batches(directory: &Directory, end: &End) -> Result<(), WalError> {
     let (sealed, next) = (directory.manifest.sealed(), end.next_batch.unwrap_or(1));
     if next > sealed || planted(Bug::RotAsTornTail) {
@@ -180,7 +183,7 @@ struct End {
     last_batch: Range<u64>,
     /// The offset and description of invalid bytes at the end.
     torn: Option<(u64, &'static str)>,
-    /// Has the batches that the outline lacks.
+    /// Collects the batches that the outline's file lacks.
     outline: OutlineWriter,
 }
 
@@ -188,8 +191,8 @@ struct End {
 type Replayed = (Arc<Segment>, End);
 
 impl End {
-    /// Whether more than a torn write may be lost behind it. Unless it `may_cut` them off, batches
-    /// that are still there are an error: they may be the only copy of what was acknowledged.
+    /// Whether more than a torn write may be lost after this end. Later batches are an error unless
+    /// `may_truncate` is set, because they may be the only copy of acknowledged data.
     fn hides(&self, segment: &Segment, may_cut: bool) -> Result<bool, WalError> {
         Ok(match self.torn {
             _ if planted(Bug::RotAsTornTail) => false,
@@ -374,8 +377,9 @@ impl Replay<'_> {
         Ok(())
     }
 
-    /// Purge marks outlive the segments they were written to. So entries that begin later than just
-    /// after one were lost with their file, unless the end of the log had a later mark.
+    /// Detects the loss of the oldest segment. A group's entries must start right after its purge
+    /// mark, which outlives its segment. The check is not valid in doubt, when a later mark may be
+    /// lost.
     fn reject_gaps(&self, oldest: &Segment) -> Result<(), WalError> {
         for (group, state) in &self.groups {
             let (Some((purged, _)), false) = (&state.purged, state.entries.is_empty()) else {

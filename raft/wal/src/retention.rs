@@ -1,11 +1,14 @@
-//! Counts how much of a segment the store may keep (`links.rs`).
+//! Decides which segments are worth linking, by counting the bytes of their entries.
+//!
+//! The checkpoint store can keep a segment instead of copying payloads out of it (`links.rs`). The
+//! log then cannot reuse the file. So a segment is linked only if most of its bytes may be kept.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// What happens to a group's long entries after they are applied.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Retention {
-    /// They are only purged.
+    /// The store never keeps them, so a purge frees them.
     #[default]
     Purged,
     /// The store may keep them.
@@ -30,7 +33,8 @@ impl Usage {
         sum.fetch_add(bytes as u64, Ordering::Relaxed);
     }
 
-    /// Other segments are better reused, because a new file makes small batches slower.
+    /// Whether the segment is worth linking. Otherwise reusing its file is better, because a new
+    /// file makes small batches slower.
     pub(super) fn is_mostly_kept(&self) -> bool {
         self.kept.load(Ordering::Relaxed) > self.purged.load(Ordering::Relaxed)
     }

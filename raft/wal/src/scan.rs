@@ -1,4 +1,7 @@
-//! Reads one segment, batch by batch.
+//! Reads one segment batch by batch, and verifies the checksums.
+//!
+//! Recovery and the scrubber both use it. After an invalid batch it can search for a later valid
+//! one, which distinguishes corruption from a torn last write.
 
 use std::ops::Range;
 
@@ -14,7 +17,7 @@ use super::segment::Segment;
 /// The bytes read at a time when searching for a batch after a bad one.
 const WINDOW_BYTES: usize = 1024 * 1024;
 
-/// The reason of [`Found::Nothing`] if the file is too short to tell.
+/// The reason in [`ScannedBatch::Invalid`] when the file ends before the batch does.
 pub(super) const CUT_SHORT: &str = "the file ends";
 
 /// A valid record.
@@ -22,7 +25,7 @@ pub(super) struct Record {
     pub(super) header: RecordHeader,
     /// From the start of the file.
     pub(super) offset: u64,
-    /// See [`Scanner::body`].
+    /// The body's range in the scanner's buffer. See [`SegmentScanner::body`].
     pub(super) body: Range<usize>,
 }
 
@@ -35,7 +38,7 @@ pub(super) enum Found {
         /// Where the next batch would be.
         end: u64,
     },
-    /// No batch, or an incomplete one.
+    /// No batch starts here, or the batch is incomplete or corrupt.
     Nothing { offset: u64, reason: &'static str },
     /// The end of the segment.
     Full,
@@ -94,7 +97,7 @@ impl<'a> Scanner<'a> {
                     let path = self.segment.path.clone();
                     return Err(WalError::Decrypt { path, offset });
                 }
-                // It was written by a newer version, whatever else this batch is.
+                // A valid checksum proves that a newer version wrote it, so it is no torn write.
                 Err(RecordError::Kind(kind)) => {
                     let path = self.segment.path.clone();
                     return Err(WalError::UnknownRecord { path, offset, kind });
@@ -134,7 +137,7 @@ impl<'a> Scanner<'a> {
                     return Ok(Some(header.number));
                 }
             }
-            // Windows overlap by what a header at their border needs.
+            // Windows overlap, so that a header across their border is found.
             at += (last / BATCH_ALIGNMENT * BATCH_ALIGNMENT + BATCH_ALIGNMENT) as u64;
         }
         Ok(None)

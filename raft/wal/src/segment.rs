@@ -1,4 +1,7 @@
-//! One segment file, and the writes to it.
+//! One open segment file of the log, with its reads, writes and syncs.
+//!
+//! The writer appends batches through this type, and groups read single entries back.
+//! `Segment::write` contains the sync that makes an entry or a vote durable.
 
 use std::ops::Range;
 use std::path::PathBuf;
@@ -24,7 +27,7 @@ pub(super) struct Segment {
     pub(super) salt: u32,
     pub(super) path: PathBuf,
     pub(super) file: Arc<dyn DiskFile>,
-    /// Whether its file is known to have been another segment before.
+    /// Whether the file is known to have held another segment. It then needs no zeros.
     pub(super) is_recycled: bool,
     pub(super) usage: Usage,
     /// Where its durable batches end.
@@ -61,7 +64,7 @@ impl Segment {
         self.is_damaged.load(Ordering::Relaxed)
     }
 
-    /// Retires the segment (`damage.rs`). Returns whether its damage is news.
+    /// Retires the segment (`damage.rs`). Returns whether this is its first known damage.
     pub(super) fn note_damage(&self, error: &WalError) -> bool {
         let is_news = !self.is_damaged.swap(true, Ordering::Relaxed);
         if is_news {
@@ -70,7 +73,7 @@ impl Segment {
         is_news
     }
 
-    /// Reads the entry at `location`, which must be this one.
+    /// Reads the entry at `location`, and verifies its checksum, group, index and fingerprint.
     pub(super) fn read_entry(
         &self,
         cipher: &Cipher,
@@ -105,7 +108,7 @@ impl Segment {
             .map_err(|error| WalError::io("read", &self.path, error))
     }
 
-    /// Writes and makes durable.
+    /// Writes `bytes` and syncs the file.
     pub(super) fn write(&self, bytes: &[u8], offset: u64) -> Result<(), WalError> {
         if planted(Bug::AckBeforeSync) {
             self.sync()?;
@@ -136,8 +139,7 @@ impl Segment {
         self.file.sync_data().map_err(|error| WalError::io("sync", &self.path, error))
     }
 
-    /// Removes what may look like a batch at `offset`, so that a later recovery does not stumble
-    /// over it.
+    /// Durably erases the batch header at `offset`, so that no later recovery finds a batch there.
     pub(super) fn wipe_batch(&self, offset: u64) -> Result<(), WalError> {
         self.write(&[0; BATCH_HEADER_BYTES], offset)
     }

@@ -1,5 +1,8 @@
-//! State shared by handles, readers and the writer: the write queue, the groups, the open segments,
-//! and any failure.
+//! The state that the log's handles share with its writer thread.
+//!
+//! Handles push operations onto the write queue here, and the writer drains it. The queue's size
+//! gives backpressure, and its stored error rejects all writes once the log has closed or failed.
+//! Readers find the groups and the open segments here.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -38,13 +41,13 @@ pub(super) struct Op {
 pub(super) enum Action {
     /// Entries from an index on.
     Append { first: u64, bodies: Vec<Bytes> },
-    /// A vote or a purge.
+    /// A record of which only the group's latest counts: a vote, a purge or the end of a doubt.
     Mark { kind: RecordKind, index: u64, body: Bytes, dead: DeadEntries },
     /// Entries from an index on are gone.
     Truncate { end: u64, dead: DeadEntries },
     /// The group is gone.
     Forget { dead: DeadEntries },
-    /// Seals everything before it. The group is ignored.
+    /// Records in the manifest that all earlier batches are durable. The group is ignored.
     Seal,
     /// See [`Wal::end_doubt`](super::Wal::end_doubt). The group is ignored.
     EndDoubt,
@@ -87,7 +90,7 @@ pub(super) struct Shared {
     pub(super) options: WalOptions,
     pub(super) cipher: Cipher,
     pub(super) groups: RwLock<BTreeMap<GroupId, Arc<GroupIndex>>>,
-    /// By sequence number; readers find entries through it.
+    /// The segments in use, by sequence number.
     pub(super) segments: RwLock<FxHashMap<u64, Arc<Segment>>>,
     /// See [`Wal::first_segment`](super::Wal::first_segment).
     pub(super) first_segment: AtomicU64,
@@ -95,9 +98,9 @@ pub(super) struct Shared {
     pub(super) seals: Seals,
     pub(super) spares: Arc<Spares>,
     pub(super) outlines: Arc<Outlines>,
-    /// Whether the writer should hand over what it has outlined.
+    /// Whether the writer should write the outline after its next batch.
     pub(super) is_outline_due: AtomicBool,
-    /// The number of the log's doubt, or 0.
+    /// The id of the log's current doubt (see `damage.rs`), or 0.
     pub(super) doubt: AtomicU64,
     /// Whether the queue is waiting for disk space.
     pub(super) is_stalled: AtomicBool,
@@ -159,7 +162,7 @@ impl Shared {
         self.counters.damaged_segments.fetch_add(is_news.into(), Ordering::Relaxed);
     }
 
-    /// Why the log has ended, if it has.
+    /// Returns the reason as an error if the log has closed or failed.
     pub(super) fn check(&self) -> Result<(), WalError> {
         match &self.queue.lock().ended {
             Some(error) => Err(error.clone()),
@@ -171,7 +174,7 @@ impl Shared {
         std::mem::take(&mut self.queue.lock().ops)
     }
 
-    /// `bytes` of the queue were written.
+    /// Subtracts `bytes` from the queue's size, and wakes the callers that wait for capacity.
     pub(super) fn release(&self, bytes: usize) {
         self.queued_bytes.fetch_sub(bytes, Ordering::Relaxed);
         self.has_room.notify_waiters();
@@ -181,7 +184,7 @@ impl Shared {
         self.queued_bytes.load(Ordering::Relaxed)
     }
 
-    /// Ends the log; returns what was still queued. Only the first reason counts.
+    /// Ends the log, and returns the operations that were still queued. The first reason is kept.
     pub(super) fn end(&self, reason: WalError) -> VecDeque<Op> {
         let ops = {
             let mut queue = self.queue.lock();

@@ -1,4 +1,8 @@
 //! Accounts for the disk space that the log uses, has left, and would regain by purging.
+//!
+//! Segments are freed oldest first, so one old entry *pins* its segment and all newer ones. The log
+//! never purges by itself. With these figures the node chooses the groups that must checkpoint and
+//! purge, and decides which commands to admit on a full disk.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
@@ -20,7 +24,7 @@ pub enum LogSpace {
     /// The disk is full, and the log is using its reserve. Only commands that free space should be
     /// admitted.
     Low {
-        /// Bytes of segments that are there and not in use.
+        /// The total size of the unused segment files.
         reserve_bytes: u64,
     },
     /// The reserve is used up. Entries wait, unacknowledged, until groups purge or the disk has
@@ -59,7 +63,7 @@ impl Wal {
         let groups = self.shared.groups.read();
         let holds = groups.values().filter_map(|group| {
             let oldest = group.state.lock().entries.oldest_segment()?;
-            // Its segment may have been begun just now.
+            // The segment may be newer than the sizes that were read above.
             Some((group.id, bytes_from.get(&oldest).copied().unwrap_or(0)))
         });
         holds.collect()
@@ -70,8 +74,8 @@ impl Wal {
         self.bytes_from().into_values().next().unwrap_or(0)
     }
 
-    /// For each segment in use, its bytes and those of all newer ones. A short one counts with the
-    /// usual size. So does the active one, because no purge frees it.
+    /// Maps each segment in use to its bytes plus those of all newer ones. A short segment counts
+    /// with the configured size. So does the active one, because no purge frees it.
     fn bytes_from(&self) -> BTreeMap<u64, u64> {
         let segments = self.shared.segments.read();
         let mut sizes: BTreeMap<u64, u64> =
@@ -90,7 +94,7 @@ impl Wal {
         group.map_or(0, |group| group.state.lock().entries.live_bytes())
     }
 
-    /// Bytes of a segment.
+    /// The configured size of a segment.
     pub fn segment_bytes(&self) -> u64 {
         self.shared.options.segment_bytes
     }
@@ -103,12 +107,12 @@ impl Wal {
         }
     }
 
-    /// Bytes that the log's segments may have before [`Wal::pressure`] names groups.
+    /// The bytes that the segments may use before [`Wal::groups_to_purge`] lists groups.
     pub fn budget_bytes(&self) -> u64 {
         self.shared.options.segment_bytes * self.shared.options.live_segments_budget as u64
     }
 
-    /// Whether there is space for more.
+    /// Reports whether the log has disk space, uses its reserve, or is full.
     pub fn space(&self) -> LogSpace {
         self.shared.space()
     }

@@ -1,4 +1,4 @@
-//! A worker preallocates spare files for new segments.
+//! A worker preallocates spare files, so that the writer need not wait for a new segment's space.
 //!
 //! A spare has a segment's length, and its space is reserved. Recycled files are used first,
 //! because they need no zeros (`writer/zeros.rs`).
@@ -24,7 +24,7 @@ use super::discovery::FreeFile;
 use super::error::WalError;
 use super::outline::Outlines;
 
-/// Files that only an emergency may use.
+/// The number of files that only a full disk may use.
 pub(super) const RESERVE_FILES: usize = 2;
 pub(super) const SPARE_SUFFIX: &str = "spare";
 pub(super) const NEW_SUFFIX: &str = "new";
@@ -33,7 +33,7 @@ pub(super) const NEW_SUFFIX: &str = "new";
 #[derive(Default)]
 pub(super) struct Spares {
     files: Mutex<VecDeque<FreeFile>>,
-    /// Files that segments have left, and that the writer holds.
+    /// The number of recycled files, which `LogDirectory` holds.
     recycled: AtomicUsize,
     /// The last attempt to make a file found no space.
     is_disk_full: AtomicBool,
@@ -79,13 +79,13 @@ impl Spares {
         self.files.lock().pop_front()
     }
 
-    /// The highest number in a name, as `number` reads it.
+    /// The highest number in a spare's file name, as parsed by `number`.
     pub(super) fn last_name(&self, number: fn(&Path) -> Option<u64>) -> Option<u64> {
         let files = self.files.lock();
         files.iter().filter_map(|file| number(&file.path)).max()
     }
 
-    /// Ends the worker: it changes nothing any more once this returns.
+    /// Stops the worker. It changes no file after this returns.
     pub(super) fn end(&self) {
         *self.has_ended.lock() = true;
     }
@@ -96,7 +96,7 @@ impl Spares {
     }
 }
 
-/// Makes spares, one at each step.
+/// The worker that creates spares, one in each step. It also syncs the outlines.
 pub(super) struct SpareAllocator {
     spares: Arc<Spares>,
     disk: Arc<dyn Disk>,
@@ -119,7 +119,7 @@ impl SpareAllocator {
         SpareAllocator { spares, disk, outlines, directory, segment_bytes, next_name }
     }
 
-    /// Syncs the outlines. Makes a file, if one is wanted and `headroom_bytes` stay free beside it.
+    /// Syncs the outlines. Creates a spare if one is needed and `headroom_bytes` would stay free.
     pub(super) fn step(&mut self, headroom_bytes: u64) {
         let spares = self.spares.clone();
         let has_ended = spares.has_ended.lock();

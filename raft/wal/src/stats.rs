@@ -1,4 +1,7 @@
-//! Metrics of the log.
+//! Metrics of the log: the sizes and sync times of its batches, and its segment counts.
+//!
+//! The writer counts each batch, and `Wal::stats` and `Wal::batches` return snapshots. They show
+//! how fast the disk syncs, and how many records share a sync.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -9,7 +12,7 @@ use raft_env::histogram::{Histogram, HistogramSnapshot};
 /// One write and its sync.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BatchStats {
-    /// Records in it.
+    /// The number of records in the batch.
     pub records: u64,
     /// Bytes written, headers included.
     pub bytes: u64,
@@ -31,7 +34,7 @@ pub struct WalStats {
     pub bytes: u64,
     /// Time spent in writes and syncs.
     pub sync_ns: u64,
-    /// Bytes handed in and not yet durable.
+    /// Bytes that are queued and not yet durable.
     pub queued_bytes: u64,
     /// Segments that hold something a group needs, the active one included.
     pub live_segments: u64,

@@ -1,4 +1,7 @@
-//! One open file of the disk.
+//! An open file of the crash tests' in-memory disk.
+//!
+//! Reads and writes use the file's cached copy, and only a successful sync updates its durable
+//! copy. A failed sync forgets the dirty writes but leaves them readable, as Linux does.
 
 use std::io;
 

@@ -1,8 +1,9 @@
-//! A disk in memory that tells the page cache from the platter, and can end at any call.
+//! An in-memory disk that separates the page cache from durable storage, and can fail at any call.
 //!
-//! What was written and not synced is in the page cache. A killed process leaves it there; a power
-//! loss keeps some of its sectors and drops the others. A sync that fails cleans its pages as Linux
-//! does: they read well, and no later sync writes them.
+//! The crash tests need it because a real disk cannot lose power on demand. Unsynced writes stay in
+//! the page cache. A killed process leaves them there, and a power loss keeps a random subset of
+//! their sectors. A failed sync marks its pages clean, as Linux does: they stay readable, but no
+//! later sync writes them.
 
 use std::any::Any;
 use std::collections::BTreeMap;
@@ -27,10 +28,10 @@ const SECTOR: usize = 512;
 pub(crate) enum Plan {
     #[default]
     Never,
-    /// The process ends within this call, counted from 1: it reaches the page cache, and nobody
-    /// learns so. All later calls fail.
+    /// The process is killed during this call, counted from 1. A write still reaches the page
+    /// cache, but returns an error. All later calls fail.
     EndAt(u64),
-    /// This call fails, if it is a sync of a file, and no other one does.
+    /// Only this call fails, and only if it is the sync of a file.
     FailedSync(u64),
 }
 
@@ -66,9 +67,9 @@ struct State {
     calls: u64,
     plan: Plan,
     has_ended: bool,
-    /// Bytes that all files may have together.
+    /// The limit on the total size of all files, in bytes.
     limit: Option<usize>,
-    /// The size of the log's segments, unless they are the smallest.
+    /// The size of the log's segments. `None` means the minimum.
     segment_bytes: Option<u64>,
     cipher: Cipher,
 }
@@ -86,7 +87,7 @@ type Hook = Box<dyn FnMut() + Send>;
 #[derive(Clone, Default)]
 pub(crate) struct CrashDisk {
     state: Arc<Mutex<State>>,
-    /// Called within each sync of a file: what other threads do meanwhile.
+    /// Runs inside each sync of a file, to imitate other threads that work meanwhile.
     hook: Arc<Mutex<Option<Hook>>>,
 }
 
@@ -120,12 +121,12 @@ impl CrashDisk {
         *self.hook.lock() = Some(Box::new(hook));
     }
 
-    /// Writes, syncs and changes of names so far.
+    /// Counts the writes, syncs and directory changes so far.
     pub(crate) fn calls(&self) -> u64 {
         self.state.lock().calls
     }
 
-    /// Files may not grow beyond `limit` bytes together; those that are there may be written.
+    /// Limits the total size of all files. Overwriting existing bytes still works.
     pub(crate) fn limit(&self, limit: Option<usize>) {
         self.state.lock().limit = limit;
     }
@@ -135,20 +136,20 @@ impl CrashDisk {
         self.state.lock().used()
     }
 
-    /// Another process can use the disk: the page cache is as it was.
+    /// Makes the disk usable for a new process, and keeps the page cache.
     pub(crate) fn restart(&self) {
         *self.hook.lock() = None;
         let mut state = self.state.lock();
         (state.plan, state.has_ended) = (Plan::Never, false);
     }
 
-    /// A disk of its own with the same contents, page cache included.
+    /// Returns an independent copy of the disk, including its page cache.
     pub(crate) fn fork(&self) -> CrashDisk {
         let state = self.state.lock().clone();
         CrashDisk { state: Arc::new(Mutex::new(state)), hook: Arc::default() }
     }
 
-    /// Drops what was not synced, or some of it.
+    /// Drops a random part of the unsynced changes, and empties the page cache.
     pub(crate) fn power_loss(&self, dice: &mut Dice) {
         self.restart();
         let mut state = self.state.lock();
@@ -163,8 +164,7 @@ impl CrashDisk {
         }
     }
 
-    /// The beginning of a call that changes something. The flag says that the process ends within
-    /// it.
+    /// Counts a call that changes the disk. The returned flag says whether the call must fail.
     fn change(&self, is_sync: bool) -> io::Result<(MutexGuard<'_, State>, bool)> {
         let mut state = self.state.lock();
         if state.has_ended {
@@ -208,7 +208,7 @@ fn finish(ends: bool) -> io::Result<()> {
 
 impl Pages {
     fn tear(&mut self, dice: &mut Dice) {
-        // All is lost, all is kept, or each sector has its own fate.
+        // The file loses all unsynced writes, keeps all, or keeps each sector at random.
         let mode = dice.below(4);
         let mut is_kept = || mode == 1 || (mode > 1 && dice.below(2) == 0);
         for dirty in std::mem::take(&mut self.dirty) {
@@ -231,7 +231,7 @@ impl Pages {
     }
 }
 
-/// `Vec::resize` writes one byte at a time in an unoptimised build.
+/// Replaces `Vec::resize`, which writes one byte at a time in an unoptimised build.
 fn resize(bytes: &mut Vec<u8>, length: usize) {
     bytes.truncate(length);
     bytes.append(&mut vec![0; length - bytes.len()]);

@@ -44,7 +44,7 @@ pub(super) struct Tail {
     pub(super) next: Option<Segment>,
     /// Where the next batch goes in the active segment.
     pub(super) position: u64,
-    /// Its number.
+    /// The number of the next batch.
     pub(super) next_batch: u64,
     /// The outline of the active segment.
     pub(super) outline: OutlineWriter,
@@ -56,16 +56,16 @@ pub(super) struct Writer {
     directory: Option<Directory>,
     pub(super) live: Live,
     pub(super) tail: Tail,
-    /// Taken from the queue, not written.
+    /// Operations that were taken from the queue, and are not encoded yet.
     pub(super) waiting: VecDeque<Op>,
-    /// Written or being written, not acknowledged.
+    /// Operations that are encoded or written, and not yet acknowledged.
     in_flight: Vec<Op>,
     /// The next batch: space for its header, then records.
     pub(super) buffer: Vec<u8>,
     records: u32,
-    /// The manifest is to say that this batch is durable.
+    /// Whether the manifest must record this batch as durable.
     seal_asked: bool,
-    /// Where each record of the step lies, in order.
+    /// The locations of the records that were encoded and not yet published, in order.
     placed: Vec<Location>,
     window: CacheWindow,
     /// Wakes the worker that preallocates spares.
@@ -122,7 +122,7 @@ impl Writer {
         }
     }
 
-    /// Whether anything was written or freed.
+    /// Writes a batch and frees unused segments. Returns whether it wrote or freed anything.
     fn write_and_tidy(&mut self) -> Result<bool, WalError> {
         if let Some(failure) = self.shared.spares.failure() {
             return Err(failure);
@@ -136,7 +136,7 @@ impl Writer {
         Ok(has_written || has_freed)
     }
 
-    /// Whether anything was written.
+    /// Writes one batch and calls its callbacks. Returns whether it wrote anything.
     fn write_batch(&mut self) -> Result<bool, WalError> {
         if self.live.active().is_damaged() {
             self.tail.position = self.live.active().capacity();
@@ -182,7 +182,7 @@ impl Writer {
         placed.clear();
         self.placed = placed;
         self.shared.release(bytes);
-        // After the answers: no commit waits for this.
+        // This runs after the callbacks, so that no commit waits for it.
         if self.directory.is_some() {
             self.uncached.advance(self.live.active(), self.tail.position);
         }
@@ -228,7 +228,7 @@ impl Writer {
         result
     }
 
-    /// Accounts for the entry that was placed last.
+    /// Counts the entry that was encoded last towards its segment's usage (`retention.rs`).
     fn count_entry(&mut self, retention: Retention, bytes: usize) {
         let is_long = bytes as u64 >= self.shared.extent_bytes_min();
         let retention = if is_long { retention } else { Retention::Purged };
@@ -391,7 +391,7 @@ pub(crate) fn aligned(bytes: usize) -> usize {
 }
 
 impl Drop for Writer {
-    /// The last handle is gone, or the thread is panicking: no waiter may hang.
+    /// Fails all waiters, so that none hangs when the last handle is gone or the thread panics.
     fn drop(&mut self) {
         if self.directory.is_some() {
             self.reject(&WalError::Failed("its writer has stopped".into()));

@@ -4,7 +4,7 @@
 //! ones. Otherwise the kernel would cache the whole log, and each write would take fresh pages,
 //! which are expensive in a virtual machine.
 //!
-//! Entries that clients will read from their segment stay (`links.rs`).
+//! Entries that clients will read from their segment stay cached (`links.rs`).
 
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -16,8 +16,8 @@ const STRETCH_BYTES: u64 = 1 << 20;
 /// A block of the file system.
 const BLOCK_BYTES: u64 = 4 << 10;
 
-/// Where the write of a batch should end, with zeros after it. To write part of a block that is not
-/// cached, the kernel would first read the block from the disk.
+/// Returns the end of a batch's write, padded with zeros to a whole block. To write part of a block
+/// that is not cached, the kernel would first read the block from the disk.
 pub(super) fn padded_end(segment: &Segment, batch_end: u64) -> u64 {
     match segment.capacity() > STRETCH_BYTES {
         true => batch_end.next_multiple_of(BLOCK_BYTES).min(segment.capacity()),
@@ -25,12 +25,12 @@ pub(super) fn padded_end(segment: &Segment, batch_end: u64) -> u64 {
     }
 }
 
-/// How far the active segment has left the cache.
+/// Tracks how much of the active segment was dropped from the page cache.
 #[derive(Default)]
 pub(super) struct Uncached {
     sequence: u64,
     offset: u64,
-    /// Ranges after `offset` that stay, in order.
+    /// The ranges after `offset` that must stay cached, in order.
     spared: VecDeque<Range<u64>>,
 }
 

@@ -1,4 +1,7 @@
-//! Rotates segments; frees unused ones.
+//! The writer's work between batches: it rotates, prepares and frees segments.
+//!
+//! The next segment is prepared once the active one is half full, so that a rotation seldom delays
+//! a commit. This file also writes the outline, and seals the last batch in the manifest.
 
 use std::io;
 use std::sync::Arc;
@@ -11,6 +14,7 @@ use crate::format::SEGMENT_HEADER_BYTES;
 use crate::outline::OutlineWriter;
 
 impl Writer {
+    /// If a seal was requested, syncs the outline and records the last batch in the manifest.
     pub(super) fn seal(&mut self) -> Result<(), WalError> {
         let durable = self.tail.next_batch - 1;
         self.shared.seals.durable(durable);
@@ -28,7 +32,8 @@ impl Writer {
         Ok(())
     }
 
-    /// A full disk keeps its last bytes for the checkpoints that free space.
+    /// Writes the pending outlines, unless the disk is full. A full disk needs its last bytes for
+    /// the checkpoints that free space.
     pub(super) fn write_outline(&mut self) -> Result<(), WalError> {
         if self.directory.is_none() || self.shared.spares.is_disk_full() {
             return Ok(());
@@ -44,7 +49,7 @@ impl Writer {
     pub(super) fn rotate(&mut self) -> Result<(), WalError> {
         self.prepare(Need::Now)?;
         let Some(next) = self.tail.next.take() else {
-            // Records are placed only if there is room.
+            // The capacity check before each record should make this unreachable.
             let full = io::Error::from(io::ErrorKind::StorageFull);
             let path = &self.live.active().path;
             return Err(WalError::io("continue after", path, full));
@@ -88,8 +93,7 @@ impl Writer {
     pub(super) fn tidy(&mut self) -> Result<bool, WalError> {
         let before = self.live.segments();
         self.recycle()?;
-        // With nothing else to write, marks would hold their segments for as long as the log is
-        // idle.
+        // Marks normally move with the next batch. An idle log has none, so write one for them.
         while self.directory.is_some() && self.live.is_held_by_marks() {
             if self.waiting.is_empty() {
                 self.waiting = self.shared.take_queue();
@@ -108,7 +112,8 @@ impl Writer {
             self.prepare(Need::Later)?;
         }
         if let Some(directory) = &mut self.directory {
-            // Each removal syncs twice. An operation waits for one, and the rest follow its batch.
+            // Each removal syncs twice. Stop when an operation is queued, so that it waits for only
+            // one.
             while directory.remove_surplus()? && self.shared.queued_bytes() == 0 {}
         }
         Ok(has_freed)

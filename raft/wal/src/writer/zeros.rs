@@ -10,7 +10,7 @@ use std::ops::Range;
 use crate::error::WalError;
 use crate::segment::Segment;
 
-/// Zeros reach to the next multiple of this. The batch before them waits for them.
+/// Zeros are written up to the next multiple of this. One batch's sync waits for them.
 const STRETCH_BYTES: u64 = 256 << 10;
 /// Batches are small while their recent mean is below this.
 const SMALL_BATCH_BYTES: u64 = 32 << 10;
@@ -25,8 +25,8 @@ pub(super) struct Zeros {
 }
 
 impl Zeros {
-    /// Writes zeros after the place of the next batch, if they are due. Its sync covers them. The
-    /// batch's own write reaches to `padded`.
+    /// Writes zeros after the range of the next batch, if they are needed. The batch's sync covers
+    /// them. The batch's own write ends at `padded`.
     pub(super) fn write_after(
         &mut self,
         segment: &Segment,

@@ -1,5 +1,7 @@
-//! The real disk with switches for faults, and a lock that makes a copy of the directory a moment
-//! in time.
+//! A wrapper of the real disk for the log's tests.
+//!
+//! It can fail writes and syncs, and it records written bytes and page cache drops. One lock covers
+//! all changes, so a test can copy the directory at a single instant to imitate a crash.
 
 use std::any::Any;
 use std::io;
@@ -18,7 +20,7 @@ use crate::support::{copy, small};
 pub(crate) struct Faults {
     pub(crate) write: bool,
     pub(crate) sync: bool,
-    /// Writes and syncs that came while a fault was on, the failed one included.
+    /// The number of writes and syncs attempted while a fault was on, including the failed one.
     pub(crate) tried: u64,
     pub(crate) written_bytes: usize,
     /// Ranges that were dropped from the page cache.
@@ -48,7 +50,7 @@ impl TestDisk {
         Wal::open(&env, dir, small()).unwrap()
     }
 
-    /// What a crash would leave now.
+    /// Copies the directory as a process crash would leave it now.
     pub(crate) fn crash(&self, dir: &Path) -> tempfile::TempDir {
         let _nothing_changes = self.faults.lock();
         copy(dir)
@@ -59,7 +61,7 @@ impl Disk for TestDisk {
     fn open(&self, path: &Path, create: bool) -> io::Result<Arc<dyn DiskFile>> {
         let _guard = self.faults.lock();
         let file = StdDisk.open(path, create)?;
-        // What is made ahead, by a thread of its own, has no faults.
+        // Spares never fail, because their background thread would make the counts vary.
         let is_faulty = path.extension().is_none_or(|end| end != "new");
         Ok(Arc::new(TestFile(file, self.faults.clone(), is_faulty)))
     }

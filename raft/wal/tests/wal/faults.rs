@@ -1,4 +1,7 @@
-//! A disk that fails: nothing is acknowledged, nothing is tried again.
+//! Tests that a failed write or sync ends the log for good.
+//!
+//! After such a failure the disk's contents are unknown. So the log must acknowledge nothing more
+//! and retry nothing, even when the disk works again. The test disk injects the error.
 
 use bytes::Bytes;
 use raft_types::GroupId;
@@ -20,7 +23,7 @@ async fn fails_for_good(switch: fn(&mut Faults, bool), says: &str, tries: u64) {
     let (first, first_result) = done();
     let (second, second_result) = done();
     log.append(LogIndex(2), vec![Bytes::from("lost")], first).unwrap();
-    // Queued before or after the failure is known: rejected either way.
+    // This append is rejected whether it is queued before or after the failure.
     let queued = log.append(LogIndex(3), vec![Bytes::from("lost")], second);
     let error = first_result.recv().unwrap().unwrap_err();
     assert!(matches!(&error, WalError::Failed(reason) if reason.contains(says)), "{error}");
@@ -30,7 +33,7 @@ async fn fails_for_good(switch: fn(&mut Faults, bool), says: &str, tries: u64) {
     }
     assert!(matches!(wal.until_failed().await, WalError::Failed(_)));
 
-    // The disk has recovered, the log has not: what the kernel kept of the failed write is unknown.
+    // The log stays failed, because it cannot know what the kernel kept of the failed write.
     switch(&mut disk.faults.lock(), false);
     assert_eq!(disk.faults.lock().tried, tries);
     assert!(log.save_vote(Bytes::from("v"), done().0).is_err());
@@ -39,7 +42,7 @@ async fn fails_for_good(switch: fn(&mut Faults, bool), says: &str, tries: u64) {
     assert!(matches!(wal.close().await, Err(WalError::Failed(_))));
     assert!(wal.failed().is_some());
 
-    // A new process begins with what is on disk; that includes all that was acknowledged.
+    // A new process finds everything that was acknowledged.
     let wal = open(dir.path());
     assert_eq!(entries(&wal, 1)[0], (1, "durable".to_owned()));
 }

@@ -1,4 +1,7 @@
-//! The write-ahead log from outside: durability, recovery, space and faults, on real files.
+//! Tests of the write-ahead log through its public interface, on real files.
+//!
+//! They cover durability, recovery from damage, the reuse of space, and disk faults. Crashes inside
+//! each disk call are tested in `raft/tests/wal_crash`, which also needs openraft.
 
 #![allow(clippy::unwrap_used)]
 

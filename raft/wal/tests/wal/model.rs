@@ -1,6 +1,7 @@
-//! Random operations against a model: after every reopening the log is what the model says, and
-//! after a crash in between it is what the model said after some prefix of the operations that
-//! reaches at least to the last acknowledged one.
+//! Runs random operations against both the log and a simple in-memory model.
+//!
+//! After a clean reopening, the log must equal the model. After a crash, it must equal the model at
+//! some prefix of the operations. That prefix must include every acknowledged operation.
 
 use std::collections::BTreeMap;
 
@@ -67,7 +68,7 @@ async fn step(dice: &mut Dice, wal: &Wal, models: &mut Models) {
         }
         16..19 => {
             let Some(last) = last else { return };
-            // Now and then beyond the end, as after a snapshot.
+            // Sometimes purge beyond the end, as after a snapshot.
             let upto = (last + 3).saturating_sub(dice.below(12));
             if purged.is_some_and(|purged| purged >= upto) {
                 return;
@@ -123,8 +124,7 @@ async fn a_crash_leaves_a_prefix_that_holds_all_that_was_acknowledged() {
             }
             let crashed = disk.crash(dir.path());
             let found = state(&open(crashed.path()));
-            // An append of several entries may be split between two batches: then its beginning is
-            // there.
+            // An append may be split between two batches, so only its first entries may survive.
             let is_possible = possible.contains(&found)
                 || possible.windows(2).any(|pair| is_between(&found, pair));
             assert!(is_possible, "seed {seed} round {round}");

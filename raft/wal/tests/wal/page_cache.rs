@@ -1,4 +1,7 @@
-//! What is durable leaves the page cache, and is read from the disk when it is needed.
+//! Tests that the writer drops durable data from the page cache, to leave the cache to readers.
+//!
+//! The test disk records the dropped ranges. The test also reads every entry back, because the
+//! writer pads its batches to whole blocks and must not overwrite a neighbour.
 
 use std::sync::Arc;
 

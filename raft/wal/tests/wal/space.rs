@@ -1,4 +1,7 @@
-//! Segments come back when nobody needs their entries, and never speak of an earlier life.
+//! Tests that the log frees and reuses its segments, and bounds its reads and appends.
+//!
+//! The tests fill many 16 KiB segments and purge them. A reused file must never bring old records
+//! back. *Marks*, a group's latest vote and purge point, must survive the segments that held them.
 
 use bytes::Bytes;
 use raft_types::{GroupId, LogIndex};
@@ -17,7 +20,7 @@ async fn purged_segments_are_reused_and_quiet_marks_survive() {
     let dir = tempfile::tempdir().unwrap();
     let disk = TestDisk::default();
     let wal = disk.open_wal(dir.path());
-    // Quiet from here on: a vote, a purge mark and nothing else.
+    // Group 1 stays idle after this, with only a vote and a purge mark in the log.
     vote(&wal.group(GroupId(1)), "quiet vote");
     append(&wal.group(GroupId(1)), 1, &["quiet"]);
     purge(&wal, 1, 1);
@@ -148,7 +151,7 @@ async fn what_cannot_be_appended_is_rejected() {
     append(&log, 4, &["a"]);
     let gap = log.append(LogIndex(6), vec![Bytes::new()], done().0);
     assert!(matches!(gap, Err(WalError::Gap { .. })));
-    // Its pages are never touched.
+    // The zeroed pages are never touched, so this gigabyte costs no memory.
     let body = Bytes::from(vec![0; raft_wal::WalOptions::ENTRY_BYTES_MAX + 1]);
     let large = log.append(LogIndex(5), vec![body], done().0);
     assert!(matches!(large, Err(WalError::TooLarge { .. })));
@@ -166,7 +169,7 @@ async fn what_cannot_be_appended_is_rejected() {
 #[tokio::test]
 async fn entries_may_exceed_a_segment() {
     let dir = tempfile::tempdir().unwrap();
-    // The first finds the log empty. Others end around the last byte of a usual segment.
+    // The first entry goes into an empty log. The later ones end near a segment's last byte.
     let lengths = [50_000, 1, 20_000, 20_000].into_iter().chain((11_600..12_400).step_by(40));
     let bodies: Vec<String> = lengths.map(|length| "x".repeat(length)).collect();
     let wal = open(dir.path());

@@ -1,4 +1,7 @@
-//! Opening, appending and waiting in one call each, and a random generator with a fixed seed.
+//! Helpers for the log's tests, shared with `raft/tests/wal_crash`.
+//!
+//! They open a log with tiny limits, turn its callbacks into blocking calls, and copy or corrupt
+//! its files. A seeded random generator makes failures repeatable.
 
 use std::path::{Path, PathBuf};
 use std::sync::mpsc;
@@ -8,7 +11,7 @@ use raft_env::Env;
 use raft_types::{GroupId, LogIndex};
 use raft_wal::{Done, GroupLog, Wal, WalError, WalOptions};
 
-/// Options that turn every bound into something a test reaches.
+/// Returns options with limits so small that a short test reaches them.
 pub(crate) fn small() -> WalOptions {
     WalOptions {
         segment_bytes: WalOptions::SEGMENT_BYTES_MIN,
@@ -27,7 +30,7 @@ pub(crate) fn open(dir: &Path) -> Wal {
     try_open(dir).unwrap()
 }
 
-/// A callback and the other end of it.
+/// Returns a callback, and the channel that receives its result.
 pub(crate) fn done() -> (Done, mpsc::Receiver<Result<(), WalError>>) {
     let (sender, receiver) = mpsc::channel();
     (Box::new(move |result| sender.send(result).unwrap()), receiver)
@@ -70,7 +73,7 @@ pub(crate) fn copy(dir: &Path) -> tempfile::TempDir {
     let copy = tempfile::tempdir().unwrap();
     for file in std::fs::read_dir(dir).unwrap() {
         let file = file.unwrap();
-        // Files that are made ahead come and go by themselves, and hold nothing.
+        // Skip spares, which hold no data and which another thread may rename during the copy.
         if file.path().extension().is_some_and(|end| end == "new" || end == "spare") {
             continue;
         }
@@ -79,7 +82,7 @@ pub(crate) fn copy(dir: &Path) -> tempfile::TempDir {
     copy
 }
 
-/// Where the last byte that is not zero lies.
+/// Returns the offset after the file's last non-zero byte.
 pub(crate) fn end_of_data(path: &Path) -> usize {
     let bytes = std::fs::read(path).unwrap();
     bytes.iter().rposition(|byte| *byte != 0).unwrap() + 1

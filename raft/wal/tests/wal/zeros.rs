@@ -1,4 +1,7 @@
-//! Zeros are written only where they make syncs cheaper.
+//! Tests that the writer fills files with zeros only where that makes syncs cheaper.
+//!
+//! Small batches in new files overwrite zeros, so each byte is written about twice. Large batches
+//! and recycled files need none. The tests measure this write amplification on the test disk.
 
 use std::sync::Arc;
 

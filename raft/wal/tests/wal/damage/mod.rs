@@ -1,4 +1,8 @@
-//! A torn tail is cut. Other damage stops the node, unless an outline tells what was there.
+//! Tests that recovery tells a torn write from corruption.
+//!
+//! Each test writes a small log, damages a copy of its files, and reopens it. A torn last batch is
+//! dropped, because it was never acknowledged. Any other damage must reject the log. These tests
+//! run without the outlines, the second copy from which `outlines.rs` recovers.
 
 use std::fs::OpenOptions;
 use std::path::Path;
@@ -20,14 +24,14 @@ fn rejected(dir: &Path) -> WalError {
     }
 }
 
-/// Leaves only one copy of what the log said.
+/// Removes the outlines, so that the segments are the only copy.
 fn lose_outlines(dir: &Path) {
     for file in segments(dir) {
         let _ = std::fs::remove_file(file.with_extension("outline"));
     }
 }
 
-/// Three batches in a log that was closed and has lost its outline; where each ended.
+/// Writes three batches, closes the log and removes its outline. Returns the batches' ends.
 async fn three_batches(dir: &Path) -> Vec<usize> {
     let (wal, ends) = write_batches(dir);
     wal.close().await.unwrap();
@@ -35,7 +39,7 @@ async fn three_batches(dir: &Path) -> Vec<usize> {
     ends
 }
 
-/// The same as a crash leaves it.
+/// Writes three batches, and returns the directory as a crash would leave it.
 fn crashed_batches() -> (tempfile::TempDir, Vec<usize>) {
     let dir = tempfile::tempdir().unwrap();
     let (_wal, ends) = write_batches(dir.path());
@@ -83,7 +87,7 @@ fn pages_of_the_last_batch_may_be_lost_in_any_order() {
     }
 }
 
-/// The last batch, damaged at each of its bytes, is rejected.
+/// Asserts that damage to any byte of the last batch rejects the log.
 fn no_torn_tail(dir: &Path, ends: &[usize]) {
     for offset in ends[1].next_multiple_of(8)..ends[2] {
         let damaged = copy(dir);
@@ -140,7 +144,7 @@ async fn a_bad_batch_before_a_good_one_is_rejected() {
     }
 }
 
-/// Makes the last record of the log one of another kind, with checksums that fit.
+/// Changes the kind of the log's last record, and gives it a valid checksum.
 fn change_kind(path: &Path, kind: u8, salt: u32) {
     const HEADER: usize = 25;
     let mut bytes = std::fs::read(path).unwrap();
@@ -195,7 +199,7 @@ async fn an_unknown_version_is_rejected_and_named() {
         three_batches(dir.path()).await;
         let path = dir.path().join(name);
         let mut bytes = std::fs::read(&path).unwrap();
-        // Its checksum differs, too. Otherwise this would be one damaged byte.
+        // Change the checksum too. Otherwise recovery would see only a damaged version field.
         (bytes[8], bytes[12]) = (9, !bytes[12]);
         std::fs::write(&path, bytes).unwrap();
         let error = rejected(dir.path());

@@ -1,4 +1,8 @@
-//! With its outlines, a damaged log opens, and knows exactly what it lacks.
+//! Tests that a damaged log opens from its outlines, and knows exactly which entries it lacks.
+//!
+//! An outline is a second copy of a segment without the entries' bodies. The tests flip bytes and
+//! remove files. They then check the votes, the repair of entries, the scrubber, and whether the
+//! log is *in doubt*, which means that its end may be lost.
 
 use std::path::Path;
 
@@ -14,7 +18,7 @@ use crate::support::{append, copy, end_of_data, entries, flip, open, segments, s
 const ONE: GroupId = GroupId(1);
 const TWO: GroupId = GroupId(2);
 
-/// A closed log with every kind of record.
+/// Writes entries, votes, a truncation, a purge and a deletion, and closes the log.
 async fn every_kind(dir: &Path) {
     let wal = open(dir);
     let (one, two) = (wal.group(ONE), wal.group(TWO));
@@ -30,7 +34,7 @@ async fn every_kind(dir: &Path) {
     wal.close().await.unwrap();
 }
 
-/// Checks that only bodies are lost, repairs them, and returns how many they were.
+/// Checks that only bodies are lost, repairs them, and returns their number.
 fn repair_every_kind(wal: &Wal) -> usize {
     let (one, two) = (wal.group(ONE), wal.group(TWO));
     assert_eq!((wal.groups(), one.range(), two.range()), (vec![ONE, TWO], 2..4, 1..2));

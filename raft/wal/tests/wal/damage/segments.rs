@@ -1,4 +1,7 @@
-//! Segments that are missing, or have lost their beginning.
+//! Tests that recovery notices a missing segment file, or one whose header is destroyed.
+//!
+//! The outlines are removed first, so no second copy helps. Recovery must restore the header or
+//! reject the log. It must never open a shorter log, which would lose acknowledged entries.
 
 use std::fs::OpenOptions;
 use std::path::Path;
@@ -10,7 +13,7 @@ use raft_wal::WalError;
 use super::{lose_outlines, rejected, three_batches};
 use crate::support::{append, copy, end_of_data, entries, flip, open, segments, try_open};
 
-/// Entries over at least four segments, which have lost their outlines.
+/// Writes entries across at least four segments, and removes their outlines.
 pub(super) async fn many_segments(dir: &Path) {
     outlined_segments(dir).await;
     lose_outlines(dir);
@@ -135,14 +138,14 @@ async fn a_lost_header_is_restored_from_the_batches_that_follow_it() {
             wal.close().await.unwrap();
         }
     }
-    // With nothing else to tell the salt, there is no way to know.
+    // Without another segment, recovery cannot guess the sequence number that gives the salt.
     let dir = tempfile::tempdir().unwrap();
     three_batches(dir.path()).await;
     flip(&segments(dir.path())[0], 20);
     assert!(matches!(rejected(dir.path()), WalError::Damaged { .. }));
 }
 
-/// Zeros over the header and the first batch: what several lost pages in a row leave.
+/// Zeroes the segment's header and its first batch header, as consecutive lost pages would.
 fn lose_the_beginning(file: &Path) {
     let mut bytes = std::fs::read(file).unwrap();
     bytes[..4096 + 24].fill(0);
