@@ -1,4 +1,8 @@
 //! Errors of the checkpoint store.
+//!
+//! Each variant tells the caller what to do: retry later, write the whole state, repair the group,
+//! or stop the node. Damage is kept apart from a version mismatch and from a temporary read error,
+//! because only damage justifies setting a checkpoint aside.
 
 use std::io;
 use std::path::PathBuf;
@@ -18,11 +22,11 @@ pub enum StoreError {
         /// The cause.
         reason: String,
     },
-    /// Written by a newer version of this program. Names the file, what was found and what is
-    /// known. Nothing was changed.
+    /// A newer version of this program wrote the checkpoint. The text names the file, the version
+    /// found and the version supported. Nothing was changed.
     #[error("{0}: a newer version wrote it; run that version again. Nothing was changed")]
     TooNew(String),
-    /// Written by a version so old that this one does not read it any more. Nothing was changed.
+    /// The checkpoint has a format that this version no longer reads. Nothing was changed.
     #[error(
         "{0}: a version that is too old wrote it; run one in between first. Nothing was changed"
     )]
@@ -75,8 +79,7 @@ impl StoreError {
         guarded(body).unwrap_or_else(|panic| Err(StoreError::Panicked(panic)))
     }
 
-    /// Whether only the group that was asked about is concerned. Otherwise the store itself has
-    /// failed.
+    /// Whether the error affects only one group, and not the store as a whole.
     pub(crate) fn is_of_one_group(&self) -> bool {
         matches!(
             self,

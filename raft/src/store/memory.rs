@@ -1,4 +1,7 @@
-//! An in-memory checkpoint store for tests. Like a disk, it outlives the node that uses it.
+//! An in-memory checkpoint store for tests.
+//!
+//! Like a disk, it can outlive the node that uses it. It is also the simple model against which
+//! `raft/tests/store` checks the file store.
 
 use std::collections::BTreeMap;
 

@@ -1,14 +1,52 @@
 //! Checkpoints: durable copies of the machines' states.
 //!
-//! A group's state lives in memory. A checkpoint saves it at one log index, so that the WAL can be
-//! purged and the group can reopen without its peers. It has an opaque *header* and *rows*, which
-//! change atomically.
+//! # The problem
 //!
-//! A damaged checkpoint is set aside, reported as missing, and rebuilt from peers. Nothing is
-//! deleted before its replacement is durable. The Raft log is never stored here.
+//! A group's state lives in memory, and its log grows with every command. A *checkpoint* saves the
+//! state at one log index. The log before that index can then be purged, and the replica can reopen
+//! without its peers. A state may have millions of messages, of which few change between two
+//! checkpoints. So a checkpoint must cost in proportion to the changes, not to the state.
 //!
-//! [`FileStore`] is for production and simulation, and [`MemoryStore`] for tests. [`BlobStore`]
-//! adds payload files, and [`Checkpointer`] runs it on a worker.
+//! # The data structure
+//!
+//! A machine exports its state as *rows*, each a key and a value. A *delta* lists the rows that
+//! were put or deleted since the previous checkpoint. The store applies a delta atomically,
+//! together with an opaque *header* in which the caller records the log position.
+//!
+//! ```text
+//!   Checkpointer    async handle; one worker thread serves all groups    checkpointer/
+//!        |
+//!   BlobStore       moves message bodies out of the rows                 blobs/
+//!        |      \
+//!        |       payloads/7/1          append-only payload file of group 7
+//!        |
+//!   FileStore       implements CheckpointStore, as MemoryStore does      files/
+//!        |
+//!   7-1.rows        [head] [put put put commit 1] [delete put commit 2] ...
+//! ```
+//!
+//! Each group has one file of rows. A delta is appended to it, and counts only once its commit
+//! record follows. A snapshot from a peer is *staged* beside the checkpoint, and replaces it
+//! atomically when it is complete. The Raft log is never stored here.
+//!
+//! # An example
+//!
+//! 1. At log index 1,000, group 7 has 2,000 rows of 100 bytes. Its first checkpoint writes all of
+//!    them to a temporary file. The store syncs that file, reads it back, and renames it to
+//!    `7-1.rows`.
+//! 2. By index 1,500, the group has deleted 300 rows and added 50. The store appends those 350
+//!    records and commit 2, which holds the new row count of 1,750 and a digest of all rows. It
+//!    syncs once. The group may now purge its log through index 1,500.
+//! 3. If the node crashes during that append, the load ignores everything after commit 1. The
+//!    replica then applies the entries from 1,001 again.
+//! 4. Once the file is more than twice as large as its live rows, they are copied to `7-2.rows`.
+//!    The old file is removed only after the new one is durable and verified.
+//!
+//! # Damage
+//!
+//! A damaged checkpoint is *set aside*: its file is renamed and kept, and the load reports no
+//! checkpoint. The replica then rebuilds its state from its log or from a peer. A checkpoint of an
+//! unsupported version is not damage, so it is rejected and left untouched.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -38,25 +76,26 @@ pub(crate) use files::digest::row_hash;
 pub use files::{FileStore, FileStoreOptions};
 pub use memory::MemoryStore;
 
-/// A group's state as it was written.
+/// A group's stored state: the result of all its deltas.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Checkpoint {
     /// The header of the last write.
     pub header: Bytes,
-    /// Key and value, in the order of the keys.
+    /// The rows as keys and values, sorted by key.
     pub rows: Vec<(Bytes, Bytes)>,
 }
 
-/// A checkpoint store. Calls block.
+/// Stores the rows of each group's checkpoint. Calls block on the disk.
 pub trait Store: Send + Sync {
-    /// A group's checkpoint; none if there never was one, or if it was damaged and was set aside.
+    /// Loads a group's checkpoint. Returns `None` if it has none, or if it was damaged and set
+    /// aside.
     ///
     /// # Errors
     /// [`StoreError::TooNew`], [`StoreError::TooOld`] and [`StoreError::Reading`] leave everything
     /// as it is.
     fn load(&self, group: GroupId) -> Result<Option<Checkpoint>, StoreError>;
 
-    /// Like [`Store::load`], but it changes nothing: a damaged checkpoint is only not returned.
+    /// Like [`CheckpointStore::load`], but does not set a damaged checkpoint aside.
     fn peek(&self, group: GroupId) -> Option<Checkpoint> {
         self.load(group).ok()?
     }
@@ -66,10 +105,11 @@ pub trait Store: Send + Sync {
         Ok(0)
     }
 
-    /// Applies a delta (first `clear`, then `deletes`, then `puts`) and replaces the header, in one
-    /// atomic step that is durable when this returns. A delta without `clear` needs a checkpoint to
-    /// build on: without one the answer is [`StoreError::NoBase`], and the caller writes the whole
-    /// state with `clear` set. So the first delta of a new group has it set, too.
+    /// Applies a delta and replaces the header, atomically and durably. The order within the delta
+    /// is `clear`, `deletes`, `puts`.
+    ///
+    /// A delta without `clear` needs an existing checkpoint. Otherwise the result is
+    /// [`StoreError::NoBase`], and the caller must write the whole state with `clear` set.
     fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError>;
 
     /// Like [`Store::write`], but durable only after [`Store::make_durable`]. Until then no other
@@ -78,7 +118,7 @@ pub trait Store: Send + Sync {
         self.write(group, header, delta)
     }
 
-    /// Makes all writes durable that were begun. Returns the errors of those that failed.
+    /// Makes all begun writes durable together. Returns the errors of those that failed.
     fn make_durable(&self) -> BTreeMap<GroupId, StoreError> {
         BTreeMap::new()
     }
@@ -118,25 +158,25 @@ pub trait Store: Send + Sync {
 /// A damaged checkpoint. It is kept until its group has another durable state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DamagedCheckpoint {
-    /// Its group.
+    /// The group that the checkpoint belonged to.
     pub group: GroupId,
     /// The generation of its file.
     pub generation: u64,
     /// Its current path; empty if it has no file.
     pub path: PathBuf,
-    /// The damage; empty if it was found before the node's last start.
+    /// A description of the damage. It is empty if the damage was found before the last start.
     pub reason: String,
 }
 
 impl DamagedCheckpoint {
-    /// One found at startup, whose reason is unknown.
+    /// Describes a damaged checkpoint that was found at startup, without a reason.
     fn found(group: GroupId, generation: u64, path: PathBuf) -> DamagedCheckpoint {
         DamagedCheckpoint { group, generation, path, reason: String::new() }
     }
 }
 
-/// Keys and values of rows as they are stored. Payloads may have to be read from their files: that
-/// needs no worker of the store, and does not wait for the checkpoint that it writes.
+/// Encodes rows as keys and values, and reads evicted payloads from their files. It runs on an I/O
+/// thread, so it never waits behind a checkpoint on the store's worker.
 ///
 /// # Errors
 /// See [`read_repaired`].

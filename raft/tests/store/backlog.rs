@@ -1,4 +1,7 @@
-//! Long backlogs: their messages become cold, stay cold, and come out as they went in.
+//! Tests that a long queue backlog takes little memory, and is still delivered intact and in order.
+//!
+//! A message is *cold* when its payload is in a file, and memory holds only a few bytes about it.
+//! The tests drive a queue machine and a payload store directly, through checkpoints and restarts.
 
 use std::sync::Arc;
 
@@ -74,7 +77,7 @@ impl Replica {
         self.write(delta);
     }
 
-    /// Releases in portions that do not match the chunks.
+    /// Writes a delta, and evicts its payloads in batches that do not align with the chunks.
     fn write(&mut self, delta: Delta) {
         for part in self.store.write(GROUP, Bytes::new(), delta).unwrap().chunks(1_000) {
             self.machine.release(part.to_vec(), 0);
@@ -91,7 +94,7 @@ fn body(number: u64) -> Bytes {
     number.to_string().repeat(1 + number as usize % 7).into()
 }
 
-/// The `batch`th ten messages.
+/// Returns a send of ten numbered messages, starting at `10 * batch`.
 fn send(batch: u64, group: &str, is_delayed: bool) -> QueueOp {
     let entries = (batch * 10..batch * 10 + 10).map(|number| SendEntry {
         body: body(number),
@@ -211,7 +214,7 @@ fn a_load_reads_only_the_last_list_of_a_file() {
 fn a_retried_batch_gets_its_first_reply_from_a_short_entry() {
     let mut replica = Replica::new(false);
     let first = replica.apply(Some(1), send(0, "", false));
-    // The block itself takes 96 of them.
+    // The block of cached replies takes 96 of these bytes.
     assert_eq!(replica.machine.remembered().bytes, 148);
     replica.restart();
     assert_eq!(replica.apply(Some(1), send(0, "", false)), first);

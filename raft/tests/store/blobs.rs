@@ -1,5 +1,7 @@
-//! Payloads in files: what is damaged or missing is noticed, and costs the checkpoint, never a
-//! wrong message.
+//! Tests the payload files that hold a queue's message bodies.
+//!
+//! Damage must cause an error, never a wrong message, and files must stay while a checkpoint may
+//! need them. The tests write a small backlog, then flip bits, remove files or fill the disk.
 
 use std::ops::Range;
 use std::path::{Path, PathBuf};
@@ -73,7 +75,7 @@ fn a_reply_is_completed_from_files() {
         panic!("the payloads are in memory")
     };
     assert_eq!(bodies(&*pending), expected(0..10));
-    // The next ones are read from where they are, too.
+    // The next messages also come from their files.
     let Reply::Pending(pending) = receive(&mut machine) else {
         panic!("the payloads are in memory")
     };
@@ -94,7 +96,7 @@ fn expected(numbers: Range<usize>) -> Vec<Bytes> {
 fn a_damaged_payload_is_no_payload() {
     let dir = tempfile::tempdir().unwrap();
     let (mut machine, _store) = backlog(dir.path(), &Arc::default());
-    // The first payload, behind the head of the file and the payload's checksum.
+    // Damage the first payload, which follows the file's header and the payload's checksum.
     flip(&files(dir.path())[0], 16 + 4 + 40);
     let Reply::Pending(pending) = receive(&mut machine) else {
         panic!("the payloads are in memory")
@@ -134,7 +136,7 @@ fn a_whole_checkpoint_that_meets_damage_leaves_the_old_one() {
 #[test]
 fn a_checkpoint_whose_payloads_cannot_be_found_stays_with_all_its_files() {
     let damages: [fn(&Path); 3] = [
-        // Both copies of each list.
+        // This destroys both copies of each list.
         |file| (16..std::fs::read(file).unwrap().len()).for_each(|at| flip(file, at)),
         |file| std::fs::remove_file(file).unwrap(),
         |file| std::fs::write(file, b"MRLETTER").unwrap(),
@@ -153,7 +155,7 @@ fn a_checkpoint_whose_payloads_cannot_be_found_stays_with_all_its_files() {
         store.remove_leftovers(|_| false).unwrap();
         assert_eq!(store.groups().unwrap(), [GROUP]);
         assert_eq!(files(dir.path()), left, "nothing goes before there is another state");
-        // A whole state of another replica.
+        // Replace the checkpoint with a whole state, as a peer's snapshot would.
         let mut machine = Machine::new(MachineKind::Queue);
         machine.take_delta();
         store.write(GROUP, Bytes::new(), Delta::whole(machine.rows())).unwrap();
@@ -168,7 +170,7 @@ fn files_of_nobody_go_when_the_store_is_opened_or_the_group_is_loaded() {
     let rows: Arc<MemoryStore> = Arc::default();
     let (machine, store) = backlog(dir.path(), &rows);
     let all = files(dir.path());
-    // As if the node had died before the rows named them.
+    // Leave files as a crash would before the rows that refer to them are written.
     for stray in [dir.path().join("7/99"), dir.path().join("8/1"), dir.path().join("9/1")] {
         std::fs::create_dir_all(stray.parent().unwrap()).unwrap();
         std::fs::write(&stray, b"half a payload").unwrap();
@@ -228,10 +230,10 @@ fn a_list_that_names_less_than_a_payload_is_rejected() {
     }
 }
 
-/// Payloads for which there was room, of rows for which there was none, are nobody's.
+/// If the payloads fit on the disk but their rows do not, nothing refers to the payloads.
 #[test]
 fn payloads_of_a_write_that_found_no_space_give_theirs_back() {
-    // In new files, and at the end of the previous write's file.
+    // Test both with new files, and with an append to the previous write's file.
     space_is_given_back(OPTIONS.file_bytes, &Cipher::default());
     space_is_given_back(1 << 20, &Cipher::default());
 }
@@ -277,7 +279,7 @@ pub(crate) fn space_is_given_back(file_bytes: u64, cipher: &Cipher) {
         assert_eq!(disk.paths(), files, "room for {room}");
         assert_eq!(bytes().sum::<usize>(), bytes_before, "room for {room}");
         disk.set_room(None);
-        // What had no space goes with the next changes.
+        // The failed delta is merged into the next one.
         write(false, 200).unwrap();
         write(false, 300).unwrap();
         let there = disk.paths();

@@ -1,7 +1,8 @@
-//! A thousand groups whose states grow and shrink, written by many callers at once: none of them
-//! ever stands still.
+//! A stress test of the checkpoint worker: 16 callers write about a thousand groups at once.
 //!
-//! With `MILLRACE_CHURN_SECONDS=600`, it goes on for ten minutes.
+//! The states grow and shrink, which causes compactions and evictions from the index cache. No
+//! write may stall, and a reopened store must match the callers' models. With
+//! `MILLRACE_CHURN_SECONDS=600`, the test runs for ten minutes.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -15,10 +16,10 @@ const CALLERS: u64 = 16;
 const WRITES: u64 = 250;
 const ROWS_MAX: u64 = 120;
 const ROW_BYTES: usize = 700;
-/// No write takes so long, on any machine, unless something stands still.
+/// A write that takes this long has stalled, even on a slow machine.
 const STANDSTILL: Duration = Duration::from_secs(120);
 
-/// What a caller knows of its groups.
+/// The expected rows of a caller's groups.
 type Model = BTreeMap<u64, BTreeMap<Bytes, Bytes>>;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -69,7 +70,7 @@ async fn a_thousand_groups_grow_and_shrink_and_nothing_stands_still() {
     let took = begun.elapsed();
     println!("{} writes in {took:?}", written.load(Ordering::Relaxed));
     drop(checkpointer);
-    // As the next life of the node finds them.
+    // Reopen the store, as a restart would.
     let store = open();
     for (group, expected) in models.into_iter().flatten() {
         let found = store.load(GroupId(group)).unwrap().unwrap();
@@ -78,8 +79,8 @@ async fn a_thousand_groups_grow_and_shrink_and_nothing_stands_still() {
     }
 }
 
-/// The next change of a group: it grows for some rounds, and shrinks for some; now and then it is
-/// written as a whole.
+/// Returns a group's next delta. The group alternately grows and shrinks, and is sometimes written
+/// whole.
 fn next(model: &mut Model, group: u64, number: u64) -> Delta {
     let is_new = !model.contains_key(&group);
     let rows = model.entry(group).or_default();

@@ -1,6 +1,8 @@
-//! A history of writes that ends at each operation on the disk, by the death of the process or the
-//! loss of power. What is found is the state before the write that was cut short, or the state
-//! after it, and it can be gone on with.
+//! Tests that a checkpoint write is atomic, wherever a crash interrupts it.
+//!
+//! A fixed history of writes runs once for each disk operation, and ends there by a kill or a power
+//! loss. The reopened store must hold the state before or after the interrupted write. The rest of
+//! the history must then succeed on those files.
 
 use raft::env::encryption::Cipher;
 
@@ -59,15 +61,15 @@ fn write(
     store.write(GroupId(group), Bytes::from(header), delta)
 }
 
-/// Each of these changes one group. What is put together is gone after an end, so that it is one
-/// step.
+/// The steps of the history, each of which changes one group. A staged snapshot does not survive a
+/// crash, so its staging and commit are one step.
 pub(crate) const HISTORY: &[Step] = &[
     |store| write(store, 0, "one", whole(0..10, "first ")),
     |store| write(store, 1, "one", whole(0..10, "first ")),
     |store| write(store, 1, "two", delta(0..5, 5..8, "second ")),
     |store| write(store, 2, "one", whole(0..3, "first ")),
     |store| write(store, 1, "three", Delta::default()),
-    // The files that stay open are two, so that this one is read first.
+    // Only two files stay open, so this write must first read its file again.
     |store| write(store, 0, "two", delta(20..30, 0..10, "second ")),
     |store| write(store, 1, "four", whole(50..60, "third ")),
     |store| {
@@ -75,7 +77,7 @@ pub(crate) const HISTORY: &[Step] = &[
         store.stage(GroupId(1), delta(10..20, 0..5, "staged "))?;
         store.commit(GroupId(1), Bytes::from("five"))
     },
-    // More dead bytes than live ones.
+    // These writes leave more dead bytes than live ones, which causes a compaction.
     |store| write(store, 1, "six", delta(5..20, 0..0, "fourth ")),
     |store| write(store, 1, "seven", delta(5..20, 0..0, "fifth ")),
     |store| write(store, 1, "eight", delta(5..6, 6..20, "sixth ")),
@@ -84,7 +86,7 @@ pub(crate) const HISTORY: &[Step] = &[
     |store| write(store, 0, "more", delta(4..5, 1..2, "eighth ")),
 ];
 
-/// The states after each step, from before the first one on.
+/// Returns the expected state before the first step, and after each step.
 pub(crate) fn states() -> Vec<Vec<(GroupId, Option<Checkpoint>)>> {
     let memory = MemoryStore::default();
     let mut states = vec![all(&memory)];
@@ -100,7 +102,7 @@ pub(crate) fn play(store: &dyn Store, from: usize) -> Option<usize> {
     (from..HISTORY.len()).find(|step| HISTORY[*step](store).is_err())
 }
 
-/// Checks that the state of this step is there, or the next one. Returns which.
+/// Asserts that the store has the state before or after `step`. Returns that state's index.
 fn check(
     store: &FileStore,
     disk: &CrashDisk,
@@ -113,7 +115,7 @@ fn check(
     let at = if found == states[next] { next } else { step };
     assert!(found == states[at], "{what}: {found:?}");
     assert_eq!(store.aside(), [], "{what}");
-    // Once they were seen to be whole, each group has one file.
+    // Once its checkpoint is confirmed, each group has only one file.
     let groups = store.groups().unwrap();
     groups.iter().for_each(|group| store.proven(*group).unwrap());
     let there = found.iter().filter(|(_, checkpoint)| checkpoint.is_some()).count();
@@ -142,7 +144,7 @@ pub(crate) fn end_at_each_operation(cipher: &Cipher) {
             let disk = disk.after(end);
             let store = open_on(&disk).unwrap();
             let at = check(&store, &disk, &states, failed, &what);
-            // On the files as they are now, with all kinds of leftovers.
+            // Continue the history on the files that the crash has left.
             assert_eq!(play(&store, at), None, "{what}");
             assert!(all(&store) == *states.last().unwrap(), "{what}");
             drop(store);
@@ -166,8 +168,7 @@ fn what_follows_an_end_may_end_again() {
                 let what = format!("operation {operation}, {end:?}, again {again}");
                 disk.end_at(again + number as u64);
                 if let Ok(store) = open_on(&disk) {
-                    // All steps up to this one were done; whether this one was is seen by the next
-                    // life.
+                    // All earlier steps are durable. The reopened store shows whether this one is.
                     let found = all(&store);
                     let next = (step + 1).min(states.len() - 1);
                     step = if found == states[next] { next } else { step };

@@ -1,5 +1,8 @@
-//! Files that are not what was written, or of another version: the first are put aside and kept,
-//! the others rejected.
+//! Tests how the file store treats checkpoint files that were changed on disk.
+//!
+//! The tests corrupt or truncate a small file at each byte. A load must correct one flipped bit,
+//! treat a damaged last write as torn, and set the file aside for other damage. A file of another
+//! version, or a temporary read error, must leave everything untouched.
 
 use std::path::PathBuf;
 
@@ -31,7 +34,7 @@ fn file(disk: &CrashDisk) -> PathBuf {
     paths.remove(0)
 }
 
-/// Loads what there is after the file was changed.
+/// Applies `change` to the file on a copy of the disk, and opens a store on that copy.
 pub(crate) fn damaged(
     disk: &CrashDisk,
     path: &Path,
@@ -55,7 +58,7 @@ fn a_damaged_byte_is_noticed_wherever_it_is() {
             panic!("the head's checksum covers its version");
         }
         let found = found.unwrap();
-        // In the last write: it counts as one that was cut short, and the log says whether it was.
+        // Damage in the last write looks like a torn write. Only the log can tell them apart.
         let expected = (at >= ends[1]).then(|| states[1].clone());
         assert_eq!(found, expected, "byte {at}");
         if found.is_none() {
@@ -117,8 +120,8 @@ fn zeros_in_the_middle_are_noticed() {
     }
 }
 
-/// Two lives that went on from the same disk in different ways. A row of one, in the file of the
-/// other, has the right checksum at the right place: only the digest tells.
+/// Two copies of a disk get different writes. A record from one has a valid checksum at the same
+/// offset in the other, so only the digest detects it.
 #[test]
 fn a_stale_row_is_noticed() {
     let disk = CrashDisk::default();
@@ -174,7 +177,7 @@ fn another_version_is_rejected_and_nothing_is_touched() {
         }
         let text = rejected.to_string();
         assert!(text.contains("1-1.rows") && text.contains(&format!("format {version}")), "{text}");
-        // Not by a delta either.
+        // A write of a delta must not touch the file either.
         let rejected = store.write(GROUP, Bytes::new(), Delta::default());
         assert!(matches!(rejected, Err(StoreError::TooNew(_) | StoreError::TooOld(_))));
         assert_eq!(disk.read(&path), before);
@@ -206,7 +209,7 @@ fn what_was_put_aside_goes_when_another_state_is_durable_and_not_before() {
     let (store, disk) = damaged(&disk, &path, |bytes| bytes[40] ^= 0x11);
     assert_eq!(store.load(GROUP).unwrap(), None);
     let aside = PathBuf::from("/checkpoints/1-1.damaged");
-    // Not by what only looks like another state, and not by a restart.
+    // A staged snapshot, a rejected delta and a restart must all keep the damaged file.
     store.stage(GROUP, whole(0..3, "staged ")).unwrap();
     assert!(matches!(
         store.write(GROUP, Bytes::new(), Delta::default()),
@@ -230,7 +233,7 @@ fn the_generation_before_counts_while_it_is_there() {
     let store = open_on(&disk).unwrap();
     store.write(GROUP, Bytes::from("whole"), whole(0..9, "whole ")).unwrap();
     drop(store);
-    // As if the node had died before the old one went, and the new one was not what was written.
+    // Imitate a crash before the old generation was removed, and damage the new one.
     let newest = file(&disk);
     let mut bytes = disk.read(&newest);
     bytes[50] ^= 0x11;

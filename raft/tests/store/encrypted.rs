@@ -1,4 +1,7 @@
-//! Encrypted checkpoints and payloads survive the same faults as plain ones.
+//! Tests that encrypted checkpoints and payloads survive the same faults as plain ones.
+//!
+//! It repeats the crash, damage and full-disk tests with a cipher. It also checks that a wrong key
+//! is not treated as damage, which would set an intact checkpoint aside.
 
 use raft::env::encryption::Cipher;
 

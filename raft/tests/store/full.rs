@@ -1,5 +1,8 @@
-//! A disk without space, from each write on. What was there before stays, what was begun gives its
-//! space back, and once somebody has made room everything goes on.
+//! Tests that a full disk fails only the checkpoint write that meets it.
+//!
+//! The history of `cut_short.rs` runs with the disk filling up at each write in turn. The old
+//! checkpoint must stay, and unfinished files must be removed. Once there is space again, the same
+//! store must complete the history.
 
 use super::cut_short::{HISTORY, open_on, play, states};
 use super::disk::CrashDisk;

@@ -1,15 +1,16 @@
-//! Writing a large delta takes little memory.
+//! Tests that the file store streams a large delta to disk, instead of buffering it.
+//!
+//! A child process writes 200 MiB of rows three times, and reports its peak resident memory.
 
 use super::*;
 
 const CHILD_DIRECTORY: &str = "MILLRACE_TEST_STORE_MEMORY";
 const ROWS: u64 = 200 * 1024;
 const ROW_BYTES: usize = 1024;
-/// Twice what the rows have. It was 80 MiB, because all rows share one body here, and 5 GiB with
-/// one batch a delta.
+/// The limit is twice the rows' size. The real peak is far lower, because all rows share one body.
 const PEAK_KIB_MAX: u64 = ROWS * ROW_BYTES as u64 / 1024 * 2;
 
-/// The test binary starts itself, so that the peak is the delta's.
+/// The test binary starts itself, so that other tests do not add to the peak.
 #[test]
 fn a_large_delta_takes_little_memory() {
     if let Ok(directory) = std::env::var(CHILD_DIRECTORY) {
@@ -40,7 +41,7 @@ fn write(directory: &Path) {
             value: RowValue::Encoded(body.clone()),
         });
         let delta = Delta {
-            // Whole, then overwritten, then whole once more.
+            // Write a whole state, then overwrite it with a delta, then write a whole state again.
             clear: round != 1,
             puts: puts.collect(),
             deletes: Vec::new(),

@@ -1,5 +1,7 @@
-//! Checkpoints: both stores behave alike, damage is noticed, and what was acknowledged survives
-//! SIGKILL.
+//! Tests of the checkpoint store, and the helpers that its test modules share.
+//!
+//! The tests here run seeded random deltas against the file store and the in-memory store, which
+//! must agree. One test kills a real process, to show that acknowledged checkpoints survive.
 
 use std::io::{BufRead, BufReader, Write};
 use std::path::Path;
@@ -39,8 +41,7 @@ fn open(path: &Path) -> FileStore {
     FileStore::open(env.disk, env.random, path, FileStoreOptions::default()).unwrap()
 }
 
-/// Files so small, and so few that are kept open, that most writes read a file, and many write one
-/// anew.
+/// Limits so small that most writes must read their file again, and many compact it.
 const SMALL: FileStoreOptions =
     FileStoreOptions { compact_bytes_min: 2_000, warm_rows_max: 100, warm_groups_max: 2 };
 
@@ -49,7 +50,7 @@ fn open_small(path: &Path) -> FileStore {
     FileStore::open(env.disk, env.random, path, SMALL).unwrap()
 }
 
-/// The same for the same number: a delta for one of the groups, sometimes of large rows.
+/// Returns a pseudo-random write to one group. The same `number` always gives the same write.
 fn step(number: u64) -> (GroupId, Bytes, Delta) {
     let mut state = number;
     let mut below = |bound: u64| {
@@ -60,9 +61,9 @@ fn step(number: u64) -> (GroupId, Bytes, Delta) {
         (z ^ (z >> 31)) % bound
     };
     let group = GroupId(below(GROUPS));
-    // The first steps of all groups have to clear, later ones seldom do.
+    // Early writes are whole states, so that the groups have a base. Later ones seldom are.
     let mut delta = Delta { clear: number < 4 * GROUPS || below(20) == 0, ..Delta::default() };
-    // Some take many steps even of the usual size.
+    // Some deltas are large enough to fill the write buffer several times.
     let rows = if below(5) == 0 { 400 } else { below(12) };
     for _ in 0..rows {
         let key = Bytes::from(format!("{:03}", below(if rows > 12 { 999 } else { 60 })));
@@ -86,7 +87,7 @@ fn apply(store: &dyn Store, number: u64) -> Result<(), StoreError> {
     store.write(group, header, delta)
 }
 
-/// Goes on with whole states that are put together, and sometimes lets one count.
+/// Stages a pseudo-random part of a snapshot, and sometimes commits or drops the snapshot.
 fn stage(store: &dyn Store, number: u64) -> Result<Vec<(Bytes, Bytes)>, StoreError> {
     let (group, header, mut part) = step(number + 1_000_000);
     part.clear = number % 4 == 1;
@@ -127,7 +128,7 @@ fn both_stores_hold_the_same_after_any_sequence() {
             if number % 50 == 49 {
                 drop(files);
                 files = open(dir.path());
-                // What is put together does not outlive its node.
+                // Staged snapshots do not survive a restart.
                 (0..GROUPS).for_each(|group| memory.unstage(GroupId(group)).unwrap());
             }
             assert_eq!(files.groups().unwrap(), memory.groups().unwrap());
@@ -184,12 +185,12 @@ async fn the_checkpointer_serves_many_callers_in_order() {
 const CHILD_DIRECTORY: &str = "MILLRACE_TEST_STORE_CHILD";
 const CHILD_START: &str = "MILLRACE_TEST_STORE_START";
 
-/// The test binary starts itself: the child writes checkpoints forever and says which it was told
-/// are durable; the parent kills it without warning.
+/// The test binary starts itself. The child writes checkpoints forever, and prints each
+/// acknowledged one. The parent kills it, and compares the files with a model.
 #[test]
 fn acknowledged_checkpoints_survive_sigkill() {
     if let Ok(directory) = std::env::var(CHILD_DIRECTORY) {
-        // Many writes make a new file, so that many kills come between two steps of that.
+        // With small limits many writes create a file, so many kills interrupt that.
         let store = open_small(Path::new(&directory));
         let start = std::env::var(CHILD_START).unwrap().parse().unwrap();
         for number in start.. {
@@ -228,7 +229,7 @@ fn acknowledged_checkpoints_survive_sigkill() {
 
         let found = all(&open(dir.path()));
         if found != all(&memory) {
-            // The one that was being written may be there, too, but only as a whole.
+            // The interrupted write may have survived, but only as a whole.
             apply(&memory, next).unwrap();
             next += 1;
             assert!(found == all(&memory), "after {kills} kills, {next} steps");

@@ -1,10 +1,13 @@
-//! Writes of several groups that become durable together.
+//! Tests *rounds*: checkpoint writes of several groups that share their syncs.
+//!
+//! A crash at any disk operation must leave each group with its old or its new checkpoint, and with
+//! the new one if it was acknowledged. A count of the operations shows that the sharing works.
 
 use super::cut_short::{ENDS, delta, open_on, whole};
 use super::disk::CrashDisk;
 use super::*;
 
-/// The state before the round: the last two groups have no checkpoint.
+/// Writes the state before the round. The last two groups have no checkpoint.
 fn prepare(store: &dyn Store) {
     for group in 0..3 {
         let first = whole(0..20, "first ");
@@ -12,11 +15,11 @@ fn prepare(store: &dyn Store) {
     }
 }
 
-/// Returns the groups whose writes were acknowledged.
+/// Writes one round, and returns the groups whose writes were acknowledged.
 fn round(store: &dyn Store) -> Vec<GroupId> {
     let deltas = [
         delta(0..3, 5..8, "second "),
-        // It leaves more dead bytes than live ones.
+        // This delta leaves more dead bytes than live ones, which causes a compaction.
         delta(0..1, 1..20, "second "),
         whole(30..40, "second "),
         whole(0..5, "new "),

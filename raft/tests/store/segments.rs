@@ -1,4 +1,8 @@
-//! Blocks that stay in the log's segments.
+//! Tests that a shard's records can stay in the log's segments, instead of being written twice.
+//!
+//! The store then hard-links a segment, and a *claim* lists the ranges that it needs. The tests run
+//! a real log and store together, with crashes and damage. No block may be lost when the log reuses
+//! its files, and no linked segment may remain after its groups are deleted.
 
 use parking_lot::Mutex;
 use prost::Message as _;
@@ -173,7 +177,7 @@ fn linked(disk: &CrashDisk) -> Vec<std::path::PathBuf> {
     disk.list(Path::new("/data/segments")).unwrap()
 }
 
-/// Two shards share segments, with a reusable segment before them. The records of one expire.
+/// Runs two shards that share segments, after a reusable segment. One shard's records expire.
 fn story(node: &Node, shards: &mut [Shard; 2]) -> Outcome {
     for round in 0..2 {
         node.append(QUEUE, vec![7; 24 << 10].into())?;
@@ -227,7 +231,7 @@ fn records_are_written_once_and_a_dead_neighbour_frees_its_space() {
     let node = Node::start(Arc::new(StdDisk), dir.path(), 2 << 20);
     let [mut one, mut two] = [1, 2].map(Shard::new);
     for _ in 0..24 {
-        // An entry that a new leader replaces.
+        // Append and truncate an entry, as if a new leader had replaced it.
         let lost = node.append(one.group, vec![1; 500].into()).unwrap();
         node.work().unwrap();
         node.wal.group(one.group).truncate_after(lost.0.checked_sub(1).map(LogIndex)).unwrap();

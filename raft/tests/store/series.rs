@@ -1,4 +1,8 @@
-//! Blocks of time series share files, although they expire at different times.
+//! Tests the compaction of payload files that hold time series.
+//!
+//! Their blocks share files but expire at different times, so one long-lived block could keep a
+//! file of dead ones. After 480 hours of samples, the files must be smaller than twice the live
+//! data.
 
 use std::sync::Arc;
 

@@ -1,4 +1,9 @@
-//! Real threads: whoever asks for a checkpoint never stands behind the one that is being written.
+//! Tests, with real threads, that a slow checkpoint write never blocks the thread of another
+//! caller.
+//!
+//! A fake store holds one write until the test releases it. Other requests must queue without
+//! blocking meanwhile. The recorded calls then show that loads go first, and how writes share a
+//! sync.
 
 use std::collections::BTreeMap;
 use std::pin::pin;
@@ -19,10 +24,10 @@ use raft::types::GroupId;
 /// A failed test ends instead of waiting forever.
 const TIMEOUT: Duration = Duration::from_secs(30);
 
-/// The group whose checkpoint does not get done.
+/// The group whose write blocks.
 const SLOW: GroupId = GroupId(1);
 
-/// A store in memory whose writes of one group last until the test lets them go on.
+/// An in-memory store whose writes of `SLOW` block until the test releases them.
 struct Blocking {
     memory: MemoryStore,
     calls: Mutex<Vec<(&'static str, GroupId)>>,
@@ -31,7 +36,7 @@ struct Blocking {
 }
 
 impl Blocking {
-    /// The store, what tells that a slow write has begun, and what lets it go on.
+    /// Returns the store, a channel that signals a blocked write, and a channel that releases it.
     fn new() -> (Arc<Blocking>, Receiver<()>, Sender<()>) {
         let ((begun, has_begun), (release, go_on)) = (channel(), channel());
         let store = Blocking {
@@ -110,8 +115,8 @@ fn whole() -> Delta {
     Delta::whole(Machine::new(MachineKind::Queue).rows())
 }
 
-/// Asks on a thread of its own, as a runtime's would: a call that blocks there stops only that one.
-/// Tells when the question has its place in the queue, which is after the first poll.
+/// Runs a request on its own thread, so that a blocking call cannot hang the test. Returns once the
+/// request is queued, which is after its first poll.
 fn ask(
     checkpoints: &Checkpointer,
     asked: impl AsyncFnOnce(Checkpointer) + Send + 'static,
@@ -162,7 +167,7 @@ fn who_asks_for_a_checkpoint_never_stands_behind_one_that_is_being_written() {
             assert!(loaded.unwrap().is_none());
         }),
     ];
-    // What needs no worker is answered meanwhile.
+    // The metrics do not need the worker, so they are available meanwhile.
     assert_eq!(checkpoints.stats().waiting, 6);
 
     release.send(()).unwrap();

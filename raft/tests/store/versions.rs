@@ -1,6 +1,8 @@
-//! States of other versions of this program are rejected and left as they are; damaged ones are
-//! kept until there is another state. What a rolled-back upgrade, an upgrade without a reader for
-//! the old format, and one bad sector did before was to delete the state.
+//! Tests that neither a version mismatch nor damage makes the store delete a group's state.
+//!
+//! After a rolled-back upgrade, a checkpoint may hold rows that this version does not know. The
+//! load must reject it and change no file. A damaged checkpoint must be kept, with its payloads,
+//! until another state is durable. The tests edit rows, and compare all files before and after.
 
 use std::path::PathBuf;
 
@@ -24,7 +26,7 @@ impl Node {
         Node { directory: tempfile::tempdir().unwrap(), env: Env::real().unwrap() }
     }
 
-    /// What a start of the node opens.
+    /// Opens the store, as a node's start does.
     fn start(&self) -> BlobStore {
         let rows = Arc::new(open(&self.directory.path().join("checkpoints")));
         let options = BlobOptions { bytes_min: 1, chunk_span: 8, file_bytes: 1_000, front: 0 };
@@ -49,7 +51,7 @@ impl Node {
     }
 }
 
-/// A queue of some messages, with what it remembers of the call that sent them.
+/// Returns a queue with ten messages, and the cached reply of their send.
 fn queue() -> Machine {
     let mut machine = Machine::new(MachineKind::Queue);
     let entry = |number: u64| SendEntry {
@@ -75,14 +77,14 @@ fn edit(rows: &mut [Row], table: u8, more: &[u8]) {
 
 type Edit = fn(&mut Vec<Row>);
 
-/// What later versions may write, and what is to be said about it. Of a field that is there twice
-/// the last one counts.
+/// Changes that a later version might make, each with the expected error text. An appended protobuf
+/// field overrides the earlier one.
 const NEWER: [(MachineKind, Edit, &str); 6] = [
     (MachineKind::Queue, |rows| edit(rows, 0x01, &[0x08, 2]), "format 2 of a queue"),
     (MachineKind::Catalog, |rows| edit(rows, 0x01, &[0x08, 9]), "format 9 of the catalog"),
     (MachineKind::Queue, |rows| rows.push(row(0x6e)), "table 0x6e of a queue"),
     (MachineKind::Catalog, |rows| rows.push(row(0x6e)), "table 0x6e of the catalog"),
-    // A further entry, whose answer has another kind.
+    // This adds a cached reply of an unknown kind.
     (
         MachineKind::Queue,
         |rows| edit(rows, 0x02, &[&[6; 16][..], &[0, 0, 1, 77]].concat()),
@@ -95,7 +97,7 @@ fn row(table: u8) -> Row {
     Row::from((Bytes::from(vec![table, 1]), Bytes::from("later")))
 }
 
-/// An entry of the window with a key of 16 bytes and an answer of nothing that is known.
+/// Returns a row with a 16-byte invocation id, and a cached reply of an unknown type.
 fn unknown_answer() -> Row {
     let key = [&[0x02][..], &0u64.to_be_bytes()].concat();
     // Field 100 of the reply.
@@ -116,7 +118,7 @@ fn a_state_of_a_newer_version_is_rejected_and_nothing_is_touched() {
         edit(&mut rows);
         node.start().write(GROUP, Bytes::from("header"), Delta::whole(rows)).unwrap();
         let before = node.files();
-        // The version before is started, once and again.
+        // Start this version twice on the newer state.
         for _ in 0..2 {
             let rejected = node.start().load_machine(GROUP, kind).err().unwrap();
             let text = rejected.to_string();
@@ -133,7 +135,7 @@ fn a_state_of_a_format_that_is_not_read_any_more_is_rejected_and_nothing_is_touc
     let store = node.start();
     store.write(GROUP, Bytes::from("mine"), Delta::whole(queue().rows())).unwrap();
     let before = node.files();
-    // A leader of another version sends its own state: it cannot take the place of what is there.
+    // A snapshot from a leader of another version must not replace the local state.
     let mut rows = queue().rows();
     edit(&mut rows, 0x01, &[0x08, 2]);
     store.stage(GROUP, Delta::whole(rows)).unwrap();
@@ -149,7 +151,7 @@ fn a_state_of_a_format_that_is_not_read_any_more_is_rejected_and_nothing_is_touc
 fn a_damaged_state_is_kept_with_its_payloads_until_another_one_is_durable() {
     let damages: [fn(&Path); 2] = [
         |checkpoints| flip(&checkpoints.join("7-1.rows"), 60),
-        // Its machine makes no sense: a sequence is there twice.
+        // The file is intact, but its rows are no valid machine.
         |checkpoints| {
             let mut rows = queue().rows();
             let twice = rows.iter().find(|row| row.key[0] == 0x02).unwrap().clone();
@@ -176,7 +178,7 @@ fn a_damaged_state_is_kept_with_its_payloads_until_another_one_is_durable() {
         assert!(contents(node.files()) == contents(before), "all is there, under other names");
         assert_eq!(store.aside().len(), 1);
         assert!(!store.aside()[0].reason.is_empty());
-        // Another replica's state comes.
+        // A peer's snapshot arrives.
         store.stage(GROUP, Delta::whole(queue().rows())).unwrap();
         assert_eq!(store.aside().len(), 1, "it is not durable yet");
         store.commit(GROUP, Bytes::from("theirs"), MachineKind::Queue).unwrap();

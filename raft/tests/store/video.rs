@@ -1,4 +1,8 @@
-//! The blocks of a video stream, which are stored in runs.
+//! Tests the storage of a video stream's blocks in *runs*: chunks that grow with each checkpoint.
+//!
+//! A stream with checkpoints must equal a twin that keeps everything in memory, also after crashes.
+//! Further tests cover a full disk, damage, the memory for a day of video, and snapshots that reuse
+//! the receiver's payloads.
 
 use prost::Message as _;
 use raft::command::Batch;
@@ -105,7 +109,7 @@ fn a_replica_with_runs_equals_one_that_has_all_in_memory() {
     let (mut camera, mut twin) = (Camera::keeping(40), Camera::keeping(40));
     for round in 0..120 {
         for camera in [&mut camera, &mut twin] {
-            // Once, everything expires.
+            // In round 70, all fragments expire.
             camera.now_ms += u64::from(round == 70) * 100 * FRAGMENT_MS;
             camera.record(round * 7 % 11, round as usize * 37 % 500);
         }
@@ -246,7 +250,8 @@ fn a_day_of_retention_takes_little_memory() {
     assert!(kib < 700);
 }
 
-/// Stages the first `count` rows of a state beside the staged payloads. Returns how many it kept.
+/// Stages the first `count` rows of `state` as a snapshot that omits the payloads already staged.
+/// Returns how many it omitted.
 fn send_lacking(store: &BlobStore, state: &Machine, count: usize) -> Result<usize, StoreError> {
     let held = store.staged_payloads(GROUP);
     store.restage(GROUP)?;

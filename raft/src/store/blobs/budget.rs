@@ -21,14 +21,14 @@ pub(crate) struct Budget {
 }
 
 impl Budget {
-    /// Takes a new measurement.
+    /// Stores a new measurement of the node's memory.
     pub(crate) fn set(&self, used_bytes: u64, limit_bytes: u64) {
         self.used_bytes.store(used_bytes, Ordering::Relaxed);
         self.limit_bytes.store(limit_bytes, Ordering::Relaxed);
     }
 
-    /// Whether a replica that uses `bytes` now may keep payloads that were written. The bytes count
-    /// on top of the last measurement, which may not have seen them.
+    /// Tries to reserve `bytes` for payloads that are written but stay in memory. The bytes are
+    /// added to the last measurement, which may not include them.
     pub(crate) fn reserve(&self, bytes: u64) -> bool {
         let with_them = |used: u64| {
             let used = used.saturating_add(bytes);
@@ -42,8 +42,8 @@ impl Budget {
         self.reaches(self.used_bytes.load(Ordering::Relaxed), KEEP_PERCENT)
     }
 
-    /// The bytes of unwritten payloads for which a replica gets a checkpoint now. None if there is
-    /// no need.
+    /// Returns how many unwritten payload bytes trigger a replica's checkpoint at the current
+    /// memory use. Returns `None` without memory pressure.
     pub(crate) fn release_from(&self) -> Option<u64> {
         let used = self.used_bytes.load(Ordering::Relaxed);
         let stage = RELEASE.iter().find(|(percent, _)| self.reaches(used, *percent));

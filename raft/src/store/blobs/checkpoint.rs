@@ -1,4 +1,7 @@
-//! Writes a checkpoint: first its payloads, then the rows that refer to them.
+//! Writes a checkpoint in two steps: first the payload files, then the rows that refer to them.
+//!
+//! With that order, a crash leaves at most unreferenced payloads, and never a row without its data.
+//! A write that meets a full disk or a damaged payload is rolled back, so that it can be retried.
 
 use bytes::Bytes;
 
@@ -9,9 +12,10 @@ use crate::machine::Delta;
 use crate::store::StoreError;
 use crate::types::GroupId;
 
-/// While memory is tight, this many payload bytes justify a file. Rows stay in memory.
+/// While memory is tight, this many payload bytes justify a file. As rows they would stay in
+/// memory.
 const TIGHT_BYTES_MIN: u64 = 64 << 10;
-/// The same holds behind a backlog of this many chunks, where new messages will wait for long.
+/// The same threshold applies to a backlog of this many chunks, where new messages will wait long.
 const LONG_CHUNKS: usize = 64;
 
 /// A write whose payloads are durable, and whose rows may not be.
@@ -42,7 +46,7 @@ impl BlobStore {
         self.put(group, delta, |rows| self.rows.begin_write(group, header, rows))
     }
 
-    /// Makes all writes durable that were begun. Returns the outcome of each, in their order.
+    /// Makes all begun writes durable. Returns the outcome of each, in order.
     pub(in crate::store) fn make_durable(
         &self,
         begun: Vec<Begun>,
@@ -66,8 +70,7 @@ impl BlobStore {
         let has_base = known.is_some();
         let mut index = match known {
             Some(index) => index,
-            // Without an index nothing was loaded or written here yet, so that there is nothing to
-            // build on.
+            // The group has no index until it is loaded or written, so a delta has no base.
             None if !delta.clear => return Err(StoreError::NoBase(group)),
             None => self.new_index(group)?,
         };
@@ -82,7 +85,7 @@ impl BlobStore {
             Ok(stored)
         });
         let written = written.map_err(|error| match error {
-            // Only a checkpoint can name the damaged payload.
+            // Without a checkpoint, the repair task cannot find the damaged payload.
             StoreError::Unrepaired(reason) if !has_base => StoreError::Unreadable(reason),
             error => error,
         });
@@ -111,8 +114,8 @@ impl BlobStore {
             Some(checkpoint) => (self.new_index(group)?.load(checkpoint)?.0, true),
             None => (self.new_index(group)?, false),
         };
-        // It may have turned out to be damaged just now: then nothing is known of its files, and
-        // what there is may be older than what a delta builds on.
+        // The load may have just set the checkpoint aside. Its files are then unknown, and the
+        // loaded state may be too old as a base for deltas.
         if self.keeps_files(group) {
             return Ok(());
         }

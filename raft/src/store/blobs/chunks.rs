@@ -1,4 +1,8 @@
 //! A group's chunks, and which of their messages are still live.
+//!
+//! A chunk is a range of neighbouring messages whose payloads were written to a file together,
+//! followed by a *list* that locates them. One checkpoint row describes each chunk. Deleting a
+//! message only clears a bit in that row, so a payload file is never changed in place.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +13,7 @@ use crate::env::DiskFile;
 use crate::machine::row::{number_in_key, numbered_key};
 use crate::machine::{Bits, Row, tables};
 
-/// One chunk.
+/// The location of a chunk's list, and the state of its messages.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Entry {
     /// The number of its file.
@@ -22,13 +26,13 @@ pub(super) struct Entry {
     pub(super) copy_at: u64,
     /// How many payloads it was written with.
     pub(super) payloads: u64,
-    /// The live messages, counted from the chunk's first sequence.
+    /// A bitmap of the live messages, by their offset from the chunk's first sequence number.
     pub(super) live: Bits,
     /// The live messages that have their own row, with their delivery history.
     pub(super) with_row: Bits,
     /// Whether it is a run of blocks (`runs.rs`).
     pub(super) is_run: bool,
-    /// The encoded summary of its list, on its way to or from its row. The index does not keep it.
+    /// The encoded summary of the list. It is set only while the row is written or loaded.
     pub(super) summary: Bytes,
     /// Whether its row has to be written again.
     pub(super) changed: bool,
@@ -85,7 +89,7 @@ impl Chunks {
         self.by_first.remove(&first)
     }
 
-    /// The chunk that a message is in, with its first sequence, if it is still there.
+    /// Returns the chunk of a live message, with the chunk's first sequence number.
     pub(super) fn of(&mut self, sequence: u64) -> Option<(u64, &mut Entry)> {
         let (first, entry) = self.by_first.range_mut(..=sequence).next_back()?;
         let number = sequence - first;
@@ -119,7 +123,7 @@ impl Chunks {
         (deletes, puts)
     }
 
-    /// The files that chunks are in: the payloads that were written, and those still there.
+    /// Maps each file to the number of its chunks' payloads, and how many of those are live.
     pub(super) fn files(&self) -> BTreeMap<u64, (u64, u64)> {
         let mut files = BTreeMap::new();
         for entry in self.by_first.values() {
@@ -147,13 +151,13 @@ impl Entry {
         [self.list_at, self.copy_at].into_iter()
     }
 
-    /// Reads one of them.
+    /// Reads and verifies the copy of the list at offset `at`.
     pub(super) fn read_list_at(&self, file: &dyn DiskFile, at: u64) -> std::io::Result<Vec<u8>> {
         let is_valid = |list: &[u8]| crc32c::crc32c(list) == self.list_checksum;
         file.read_valid(at, self.list_bytes as usize, &is_valid)
     }
 
-    /// A chunk whose row is not written yet. The caller says which payloads are live.
+    /// Creates a chunk whose row is not written yet. The caller must set its live payloads.
     pub(super) fn new(
         file: u64,
         [list_at, copy_at]: [u64; 2],

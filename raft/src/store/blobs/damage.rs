@@ -1,7 +1,8 @@
 //! The damage that reads have found in a node's payload files, until it is repaired.
 //!
-//! Any failed read reports its location here, whoever the reader is. One task repairs them in turn
-//! (`groups/repair.rs`). The read's error lets its caller wait for the outcome.
+//! Every failed read reports its location here. One task repairs the locations in turn
+//! (`groups/repair.rs`). The read's error carries a channel, so that its caller can wait for the
+//! repair and read again.
 
 use std::io;
 use std::time::Duration;
@@ -14,9 +15,9 @@ use crate::env::Io;
 use crate::store::StoreError;
 use crate::types::GroupId;
 
-/// Locations that are remembered. Others are reported again by their next read.
+/// The most locations to remember. A dropped one is reported again by its next read.
 const REPORTS_MAX: usize = 256;
-/// How long a read waits for one repair, and for how many.
+/// How long a read waits for one repair. `WAITS_MAX` bounds the number of repairs.
 const WAIT_MAX: Duration = Duration::from_secs(3);
 const WAITS_MAX: usize = 64;
 
@@ -31,9 +32,9 @@ pub(crate) struct Location {
 /// The state of a repair.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RepairState {
-    /// It was not tried yet.
+    /// No repair was attempted yet.
     New,
-    /// It has failed, and will be retried.
+    /// The repair has failed, and will be retried.
     Failed,
     /// The location can be read again.
     Readable,
@@ -44,7 +45,7 @@ pub(crate) enum RepairState {
 /// The damage that waits for repair.
 #[derive(Default)]
 pub(crate) struct DamageReports {
-    /// The oldest first.
+    /// The reported locations and their repair states, oldest first.
     states: Mutex<Vec<(Location, watch::Sender<RepairState>)>>,
     pub(crate) reported: Notify,
 }
@@ -65,7 +66,7 @@ impl Damage {
 }
 
 impl DamageReports {
-    /// Notes a failed read, and returns its error.
+    /// Records a failed read, and returns an error through which the caller can await the repair.
     pub(crate) fn report(&self, location: Location, cause: io::Error) -> io::Error {
         let mut states = self.states.lock();
         let known = states.iter().position(|(known, _)| *known == location);
@@ -83,14 +84,14 @@ impl DamageReports {
         io::Error::new(kind, Damage { location, cause, state })
     }
 
-    /// The locations in a state.
+    /// Lists the locations whose repair is in the state `wanted`.
     pub(crate) fn list(&self, wanted: RepairState) -> Vec<Location> {
         let states = self.states.lock();
         let found = states.iter().filter(|(_, state)| *state.borrow() == wanted);
         found.map(|(location, _)| *location).collect()
     }
 
-    /// Tells the waiting readers how an attempt has ended.
+    /// Notifies the waiting readers of a repair attempt's outcome.
     pub(crate) fn finish(&self, location: Location, outcome: RepairState) {
         let mut states = self.states.lock();
         if let Some(index) = states.iter().position(|(known, _)| *known == location) {
@@ -105,9 +106,10 @@ impl DamageReports {
 /// Runs a read of payload files. If it meets damage, it runs again after the repair.
 ///
 /// # Errors
-/// [`StoreError::Unrepaired`] if a retry may succeed, and [`StoreError::Reading`] if the caller
-/// must first look the payloads up again. [`StoreError::Unreadable`] if intact bytes make no sense.
-/// [`StoreError::Failed`] if nothing can run the read.
+/// - [`StoreError::Unrepaired`] if a retry may succeed.
+/// - [`StoreError::Reading`] if the caller must first look the payloads up again.
+/// - [`StoreError::Unreadable`] for an error that is no reported damage, such as invalid contents.
+/// - [`StoreError::Failed`] if no I/O thread can run the read.
 pub(crate) async fn read_repaired<T: Send + 'static>(
     io: &Io,
     mut read: impl Fn() -> io::Result<T> + Send + 'static,

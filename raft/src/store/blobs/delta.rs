@@ -1,4 +1,8 @@
-//! Splits a delta into payloads for files and rows that refer to them.
+//! Splits a checkpoint's delta into payloads for files, and the rows that refer to them.
+//!
+//! New messages go into chunks if they are large enough together, and otherwise stay rows. For a
+//! message that is already in a chunk, a delete clears its bit, and a change stores only its
+//! delivery history. So no change rewrites a payload.
 
 use bytes::Bytes;
 
@@ -26,7 +30,7 @@ impl BlobIndex {
             match value {
                 RowValue::Message(message) => self.put(key, message, &mut rows, &mut new),
                 encoded @ RowValue::Encoded(_) => {
-                    // A message that has a row keeps it: see `put`.
+                    // A message that was stored as a row stays a row: see `put`.
                     let after = message_in(&key).map_or(0, |sequence| sequence + 1);
                     self.end = self.end.max(after);
                     self.has_points |= key.first() == Some(&tables::POINT_BLOCKS);
@@ -45,8 +49,7 @@ impl BlobIndex {
             stored.extend(self.add(new, &mut rows)?);
         } else {
             for (sequence, message) in new {
-                // Read here, where an error can be reported. Encoding a row does not expect a
-                // missing payload.
+                // Encode the row here, where a failed read of its payload can be reported.
                 let value = message.try_encode().map_err(files::uncopied)?;
                 let key = numbered_key(tables::MESSAGES, sequence);
                 rows.puts.push(Row::from((key, value)));
@@ -76,8 +79,8 @@ impl BlobIndex {
         rows.deletes.push(key);
     }
 
-    /// A message in a chunk gets a row only for its history. Any other goes to `new`, unless it has
-    /// a row.
+    /// Routes a changed message. One in a chunk gets a row only for its delivery history. One that
+    /// was stored as a row stays a row. Any other is added to `new`.
     fn put(
         &mut self,
         key: Bytes,
@@ -113,7 +116,7 @@ impl BlobIndex {
     }
 }
 
-/// The sequence of the message that a row is about.
+/// Returns the sequence number in the key of a message row.
 pub(super) fn message_in(key: &[u8]) -> Option<u64> {
     (key.first() == Some(&tables::MESSAGES)).then_some(())?;
     number_in_key(key).ok()

@@ -1,4 +1,5 @@
-//! Payload files: `letters/<group>/<number>`. The directory and the magic keep a historical name.
+//! Creates, opens and removes payload files, `payloads/<group>/<number>`, which hold message
+//! bodies.
 //!
 //! A file starts with 16 bytes: the magic (8), the format version (4) and their CRC-32C (4),
 //! little-endian. Chunks follow, and rows point into them.
@@ -22,18 +23,17 @@ const VERSION: u32 = 1;
 /// Where the first chunk begins.
 pub(super) const START: u64 = 16;
 
-/// The directory of a group.
+/// Returns the directory of a group's payload files.
 pub(super) fn directory(directory: &Path, group: GroupId) -> PathBuf {
     directory.join(group.0.to_string())
 }
 
-/// The path of a file.
 pub(super) fn path(directory: &Path, number: u64) -> PathBuf {
     directory.join(number.to_string())
 }
 
-/// Makes a new file in a directory. None if there is one of that number after all: a file whose
-/// directory was not synced before the power went may be there without having been listed.
+/// Durably creates a payload file. Returns `None` if a non-empty file of that number exists. After
+/// a power loss, a file in an unsynced directory may exist without having been listed.
 pub(super) fn create(
     files: &Arc<OpenFiles>,
     cipher: &Cipher,
@@ -95,7 +95,7 @@ pub(super) fn open(
     let version = match read_head(&*file) {
         Ok(version) => version,
         Err(error) if error.kind() == ErrorKind::UnexpectedEof => return Err(unreadable(error)),
-        // Lists and records have their own checksums.
+        // A damaged header is ignored, because lists and records have their own checksums.
         Err(_) => VERSION,
     };
     if version != VERSION {
@@ -111,7 +111,7 @@ pub(super) fn open(
     Ok(file)
 }
 
-/// The numbers of the files in a directory; none if there is no directory.
+/// Lists the numeric names in a directory. A missing directory has none.
 pub(super) fn numbers(disk: &dyn Disk, directory: &Path) -> Result<Vec<u64>, StoreError> {
     let paths = list(disk, directory)?;
     let numbers = paths.iter().filter_map(|path| number(path));
@@ -125,7 +125,7 @@ pub(super) fn list(disk: &dyn Disk, directory: &Path) -> Result<Vec<PathBuf>, St
     }
 }
 
-/// Removes a file; one that is not there is no error.
+/// Removes a file and its patches. A missing file is not an error.
 pub(super) fn remove(
     files: &OpenFiles,
     directory: &Path,
@@ -145,7 +145,7 @@ pub(super) fn remove_all(files: &OpenFiles, directory: &Path) -> Result<(), Stor
     numbers.into_iter().try_for_each(|number| remove(files, directory, number, InUse::Remove))
 }
 
-/// Makes the directory of all groups, durably.
+/// Durably creates the directory that holds the groups' directories.
 pub(super) fn prepare(disk: &dyn Disk, directory: &Path) -> Result<(), StoreError> {
     disk.create_dir_all(directory).map_err(failed)?;
     match directory.parent() {

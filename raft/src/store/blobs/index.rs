@@ -1,4 +1,8 @@
-//! The index of a group's chunks and payload files.
+//! The in-memory index of one group's chunks and payload files.
+//!
+//! A chunk is a range of messages whose payloads were written together. The index is built from the
+//! chunks' rows when the checkpoint loads, and each later checkpoint updates it (`delta.rs`). It
+//! tells which files are still referenced, so the removal of all others is also here.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -17,7 +21,7 @@ use crate::machine::{Chunk, ChunkSummary, LoadError, Run, Stored, tables};
 use crate::store::{Checkpoint, StoreError};
 use crate::types::GroupId;
 
-/// Messages and where their payloads are now.
+/// The sequence numbers of written messages, with the locations of their payloads.
 pub(super) type Placed = Vec<(u64, Stored)>;
 
 /// The index of a group's payload files.
@@ -27,7 +31,7 @@ pub(super) struct BlobIndex {
     pub(super) directory: PathBuf,
     pub(super) options: BlobOptions,
     pub(super) chunks: Chunks,
-    /// Sequences below have been written, here or as rows.
+    /// All lower sequence numbers have been written, in chunks or as rows.
     pub(super) end: u64,
     pub(super) next_file: u64,
     pub(super) last: Option<ActiveFile>,
@@ -35,12 +39,12 @@ pub(super) struct BlobIndex {
     pub(super) open: BTreeMap<u64, Arc<dyn DiskFile>>,
     /// Whether payloads are blocks, which always go to files.
     pub(super) has_blocks: bool,
-    /// Whether they are blocks of time series, whose lifetimes range from hours to a year.
+    /// Whether payloads are blocks of time series, whose lifetimes range from hours to a year.
     pub(super) has_points: bool,
 }
 
 impl BlobIndex {
-    /// An empty index.
+    /// Creates an empty index, whose file numbers continue after those on disk.
     pub(super) fn new(
         files: Arc<OpenFiles>,
         cipher: Cipher,
@@ -65,7 +69,7 @@ impl BlobIndex {
         })
     }
 
-    /// Finds the payloads of a checkpoint; [`StoreError::Unreadable`] if they cannot be found.
+    /// Builds the index from a checkpoint's rows, and opens the payload files that they refer to.
     pub(super) fn load(
         mut self,
         checkpoint: Checkpoint,
@@ -112,13 +116,13 @@ impl BlobIndex {
         Ok((self, Loaded { header, rows, chunks }))
     }
 
-    /// The chunks for a machine. Both maps are by a chunk's first sequence.
+    /// Builds the chunks that a machine loads. Both maps are keyed by a chunk's first sequence.
     fn load_chunks(
         &mut self,
         mut summaries: BTreeMap<u64, Bytes>,
         mut histories: BTreeMap<u64, BTreeMap<u64, Bytes>>,
     ) -> Result<Vec<Chunk>, StoreError> {
-        // One list of each file is read in any case, which detects a file that was cut short.
+        // Always read one list of each file, to detect a truncated file.
         let lasts = self.chunks.iter().map(|(first, entry)| (entry.file, first));
         for first in BTreeMap::from_iter(lasts).values() {
             summaries.remove(first);
@@ -192,7 +196,7 @@ pub(super) fn read_list(file: &dyn DiskFile, entry: &Entry) -> Result<Bytes, Sto
     let list = entry.read_list_at(file, entry.list_at);
     let list = list.or_else(|_| entry.read_list_at(file, entry.copy_at));
     list.map(Bytes::from).map_err(|error| match files::unreadable(error) {
-        // A bad sector concerns one group. The error may pass, so nothing is set aside.
+        // A bad sector affects only this group and may be temporary, so nothing is set aside.
         StoreError::Reading(reason) => StoreError::Unrepaired(reason),
         error => error,
     })

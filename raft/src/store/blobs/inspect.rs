@@ -1,4 +1,8 @@
-//! Reads what a checkpoint has in one payload file, without its machine.
+//! Inspects a group's payload files for the scrubber and the repair task.
+//!
+//! It needs only the checkpoint's rows and not the machine, so it also works for closed and parked
+//! replicas. Given the offset of a failed read, it finds out whether a header, a chunk's list or a
+//! payload is damaged. Each needs a different repair.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -28,7 +32,7 @@ pub(crate) struct FileList {
 
 /// What is wrong at an offset of a file.
 pub(crate) enum Diagnosis {
-    /// It can be read after all.
+    /// The location is readable now.
     Readable,
     /// The checkpoint does not need it.
     Obsolete,
@@ -53,7 +57,7 @@ impl BlobStore {
         Ok(FileList { lost: lost.map(|(_, entry)| entry.file).collect(), present })
     }
 
-    /// The chunks of a group's checkpoint that are in some of its files.
+    /// Returns the chunks of a group's checkpoint that lie in the files selected by `is_wanted`.
     fn chunks(&self, group: GroupId, is_wanted: impl Fn(u64) -> bool) -> Vec<(u64, Entry)> {
         if let Some(index) = self.indexes.lock().get(&group) {
             let chunks = index.chunks.iter().filter(|(_, entry)| is_wanted(entry.file));
@@ -63,7 +67,7 @@ impl BlobStore {
         chunks::in_rows(&rows).filter(|(_, entry)| is_wanted(entry.file)).collect()
     }
 
-    /// Like [`BlobStore::contents`], but their reads report no further damage.
+    /// Like [`BlobStore::contents`], but failed reads of the result report no further damage.
     pub(crate) fn contents_to_repair(
         &self,
         location: Location,
@@ -73,8 +77,8 @@ impl BlobStore {
             .map(|contents| FileContents { file: self.muted(contents.file, location), ..contents }))
     }
 
-    /// The last payload of each chunk in a file, if that is missing. An open handle may still read
-    /// it.
+    /// If the file is missing from the disk, returns the last live payload of each of its chunks.
+    /// An open handle may still be able to read the file.
     pub(crate) fn lost_with_file(
         &self,
         Location { group, file, .. }: Location,
@@ -172,7 +176,7 @@ impl FileContents {
                 _ => lost(chunk),
             };
         }
-        // A record is usually in the first list behind it.
+        // A record usually belongs to the first list after it, so try that one first.
         self.chunks.sort_by_key(|(_, entry)| entry.list_at.wrapping_sub(at));
         let mut unlisted = None;
         for (index, chunk) in self.chunks.iter().enumerate() {

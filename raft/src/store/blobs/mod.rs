@@ -1,17 +1,27 @@
-//! Stores the payloads of a long backlog in append-only files, beside the rows.
+//! Stores message bodies (*payloads*) in append-only files, beside the rows of a checkpoint.
 //!
-//! A payload is written once and read once or twice. As a row, compaction would copy it repeatedly.
-//! So large amounts go to a file, and one row describes each *chunk* of neighbouring messages: its
-//! position, and which are live.
+//! A payload is written once and read once or twice. As a row, it would stay in memory, and every
+//! compaction would copy it. So this layer takes large amounts of payloads out of each delta, and
+//! passes the remaining rows to a [`CheckpointStore`]. The machine can then evict the payloads.
 //!
-//! A file is durable before the rows that refer to it. Unreferenced files are removed when the
-//! group loads. This is a layer over any [`Store`], and a checkpoint is still one atomic write.
+//! Payloads are written in *chunks* of up to 1,024 neighbouring messages. A chunk consists of their
+//! records and a *list* that locates each record. One row describes the whole chunk.
 //!
-//! Absence is no proof of deletion. While a group's checkpoint is missing, damaged or older than
-//! its log needs, all its files stay. A checkpoint that has lost a file stays, too (`restore.rs`).
+//! ```text
+//! payloads/7/1   [header] [records 1..1024] [list] [list] [records 1025..2048] [list] [list]
+//!                                           ^
+//! row of chunk 1:  file 1, offset of the list, bitmap of the live messages
+//! ```
 //!
-//! A file is removed with its last message. The remainder of a nearly empty file is moved to the
-//! newest one.
+//! For example, a checkpoint of 10,000 new messages of 1 KiB writes ten chunks and ten small rows.
+//! When consumers delete the first 500 messages, the next checkpoint rewrites only the bitmap of
+//! the first chunk. A file is removed with its last live message. If less than an eighth of a file
+//! is live, the rest is moved to the newest file.
+//!
+//! A file is durable before the rows that refer to it, so a checkpoint is still one atomic write.
+//! Unreferenced files are removed when the group loads. But absence is no proof of deletion: while
+//! a group's checkpoint is missing, damaged or too old for its log, all its files stay. A
+//! checkpoint that has lost a file stays, too (`restore.rs`).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -53,7 +63,7 @@ use open_files::OpenFiles;
 pub use reuse::Numbers;
 use reuse::Staged;
 
-/// Payload files that are open at a time: a quarter of a node's reserved descriptors.
+/// The most payload files open at a time: a quarter of a node's reserved descriptors.
 const OPEN_FILES_MAX: usize = 128;
 
 /// Sizes of payload files.
@@ -61,7 +71,7 @@ const OPEN_FILES_MAX: usize = 128;
 pub struct BlobOptions {
     /// Fewer new payload bytes than this stay in rows: a small queue needs no files.
     pub bytes_min: u64,
-    /// Sequences that a chunk spans.
+    /// The most sequence numbers that one chunk spans.
     pub chunk_span: u64,
     /// A new file is started at this size.
     pub file_bytes: u64,
@@ -75,17 +85,17 @@ impl Default for BlobOptions {
     }
 }
 
-/// A checkpoint as it is loaded.
+/// A loaded checkpoint, from which a machine can be built.
 pub struct Loaded {
     /// The header of the last write.
     pub header: Bytes,
-    /// Key and value, in the order of the keys.
+    /// The rows that belong to no chunk, as keys and values.
     pub rows: Vec<(Bytes, Bytes)>,
     /// The messages whose payloads are in files.
     pub chunks: Vec<Chunk>,
 }
 
-/// Checkpoints, with payloads in files. Calls block.
+/// A checkpoint store that keeps payloads in separate files. Calls block on the disk.
 pub struct BlobStore {
     rows: Arc<dyn Store>,
     files: Arc<OpenFiles>,
@@ -98,7 +108,8 @@ pub struct BlobStore {
     indexes: Mutex<BTreeMap<GroupId, BlobIndex>>,
     /// The indexes of staged snapshots.
     staged: Mutex<BTreeMap<GroupId, Staged>>,
-    /// Groups that have lost their latest checkpoint. Their files may have more than any rows say.
+    /// Groups that have lost their latest checkpoint. Their files may hold payloads that no row
+    /// lists, so none is removed.
     kept: Mutex<BTreeSet<GroupId>>,
     /// The chunks that a search has found in the files of groups without a checkpoint.
     found: Mutex<BTreeMap<GroupId, remains::Found>>,
@@ -132,7 +143,7 @@ impl BlobStore {
     }
 
     /// Removes the payload files and claims that interrupted work has left. They belong to groups
-    /// without any checkpoint, for which `had_checkpoint` is false. Call it once, at the start.
+    /// that have no checkpoint, and for which `had_checkpoint` is false. Call it once, at startup.
     ///
     /// # Errors
     /// If a directory cannot be read or changed.
@@ -236,7 +247,7 @@ impl BlobStore {
         self.kept.lock().contains(&group) || self.aside().iter().any(|aside| aside.group == group)
     }
 
-    /// The group has a whole state again, or needs none.
+    /// Allows the group's files to be removed again, once it has a complete state or needs none.
     fn stop_keeping(&self, group: GroupId) {
         self.kept.lock().remove(&group);
         self.found.lock().remove(&group);

@@ -1,8 +1,8 @@
 //! A bounded cache of descriptors for payload files.
 //!
-//! A node has a file for each 64 MiB that it stores, and one at least for each shard. Indexes and
-//! machines hold handles, which cost no descriptor. A handle opens its file when it is used, and
-//! the file that was opened first is closed for it.
+//! A node has a file for each 64 MiB that it stores, and at least one for each shard. That can
+//! exceed its descriptor limit. So indexes and machines hold handles, which cost no descriptor. A
+//! handle opens its file on use, and the cache then closes its oldest descriptor.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::io;
@@ -23,12 +23,13 @@ pub(super) struct OpenFiles {
     pub(super) damage: DamageReports,
     /// The log segments that recipes refer to.
     pub(super) segments: OnceLock<Segments>,
-    /// Descriptors in the cache. Removed files that are still in use may hold as many again.
+    /// The most descriptors in the cache. Removed files that are still in use may hold as many
+    /// again.
     max: usize,
     handles: Mutex<BTreeMap<PathBuf, Weak<Handle>>>,
     /// Handles in the order in which their files were opened.
     cached: Mutex<VecDeque<Weak<Handle>>>,
-    /// Each removed file that is kept open has a clone of this.
+    /// Counts the removed files that are kept open: each holds a clone.
     removed: Arc<()>,
 }
 
@@ -42,20 +43,20 @@ struct Handle {
 #[derive(Default)]
 struct Slot {
     cached: Option<Arc<dyn DiskFile>>,
-    /// Stays open until it is synced: another descriptor might not hear of a failed write.
+    /// Stays open until it is synced, because another descriptor might not report a failed write.
     unsynced: Option<Arc<dyn DiskFile>>,
     /// The file has no name any more, and stays open for its last readers.
     removed: Option<(Arc<dyn DiskFile>, Arc<()>)>,
-    /// The path is never opened again. It may be another file's by then.
+    /// Whether the path must never be opened again, because another file may have taken it.
     is_removed: bool,
 }
 
 /// What to do if a file is in use and cannot be kept open.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum InUse {
-    /// Leave it. The group's next checkpoint tries again.
+    /// Keeps the file. The group's next checkpoint tries again.
     Keep,
-    /// Remove it, and let its readers fail: their replica is gone.
+    /// Removes the file, so that its readers fail. Their replica is gone anyway.
     Remove,
 }
 
@@ -72,7 +73,7 @@ impl OpenFiles {
         })
     }
 
-    /// As [`Disk::open`]. It always asks the disk, so a missing file is noticed.
+    /// Like [`Disk::open`]. It always opens the file on disk, so a missing file is noticed.
     pub(super) fn open(
         self: &Arc<Self>,
         path: &Path,
@@ -96,7 +97,7 @@ impl OpenFiles {
         Ok(handle)
     }
 
-    /// As [`Disk::remove_file`]. Replies and snapshots that are under way can still read the file.
+    /// Like [`Disk::remove_file`], but replies and snapshots in progress can still read the file.
     pub(super) fn remove(&self, path: &Path, in_use: InUse) -> io::Result<()> {
         let handle = self.handle(path);
         if let Some(handle) = &handle {
@@ -128,7 +129,7 @@ impl OpenFiles {
         self.handles.lock().get(path)?.upgrade()
     }
 
-    /// Notes a new descriptor, and closes the oldest one if there are too many.
+    /// Records a new descriptor, and closes the oldest one if there are too many.
     fn admit(&self, handle: Weak<Handle>) {
         let mut cached = self.cached.lock();
         cached.push_back(handle);

@@ -1,4 +1,5 @@
-//! A patch is a good copy of a damaged record or list: `letters/<group>/patches/<file>.<offset>`.
+//! Repairs payload files with *patches*. A patch is a good copy of a damaged record or list, in a
+//! small file `payloads/<group>/patches/<file>.<offset>`.
 //!
 //! A read looks for one only after it has failed. So a repair changes no payload file, row or
 //! machine, and also helps the reads that are under way. Patches are removed with their file.
@@ -20,7 +21,7 @@ use crate::store::StoreError;
 use crate::types::GroupId;
 
 const DIRECTORY: &str = "patches";
-/// The patches of one replica. With more damage, a snapshot replaces it.
+/// The most patches for one replica. With more damage, a snapshot replaces the replica.
 const PATCHES_MAX: usize = 4_096;
 
 /// A payload file with its patches.
@@ -33,7 +34,7 @@ struct PatchedFile {
     reports_damage: bool,
 }
 
-/// Gives a payload file its [`DiskFile::recover`].
+/// Wraps a payload file, so that [`DiskFile::recover`] reads its patches and reports damage.
 pub(super) fn wrap(
     file: Arc<dyn DiskFile>,
     files: &Arc<OpenFiles>,
@@ -68,7 +69,7 @@ impl BlobStore {
             return Ok(false);
         }
         let write = || {
-            // If the file has been removed meanwhile, nothing would remove its patch.
+            // Check that the file still exists. Otherwise nothing would ever remove its patch.
             disk.open(&files::path(&directory, location.file), false)?;
             disk.create_dir_all(&patches)?;
             let patch = disk.open(&path(&directory, location), true)?;

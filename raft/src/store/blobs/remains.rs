@@ -1,8 +1,8 @@
-//! Reads the payloads that a closed replica still has, for its peers.
+//! Reads the payloads that a closed replica still has, so that its peers can repair themselves.
 //!
-//! Its rows say where they are. Without rows, its files are searched for lists. For that, a frame
-//! precedes each list: a mark (8 bytes), the list's length (4), and a CRC-32C of its offset and its
-//! bytes (4). Numbers are little-endian.
+//! The checkpoint's rows say where the payloads are. If the rows are lost, the payload files are
+//! searched for the chunks' lists. For that search, a frame precedes each list: a mark (8 bytes),
+//! the list's length (4), and a CRC-32C of its offset and its bytes (4). Numbers are little-endian.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
@@ -23,21 +23,22 @@ pub(super) const FRAME_BYTES: usize = 16;
 const WINDOW_BYTES: u64 = 64 << 10;
 /// No list is longer.
 const LIST_BYTES_MAX: u32 = 64 << 20;
-/// An answer ends with the payload that reaches this.
+/// A response ends with the payload that reaches this size.
 pub(crate) const ANSWER_BYTES: usize = 4 << 20;
 
 /// The result of a search, once it has ended.
 pub(super) type Found = Arc<OnceLock<Vec<(u64, Entry)>>>;
 
-/// The frame of a list at this offset.
+/// Encodes the frame of a list that starts at offset `at`.
 pub(super) fn frame(at: u64, list: &[u8]) -> Vec<u8> {
     let checksum = crc32c::crc32c_append(crc32c::crc32c(&at.to_le_bytes()), list);
     [&MARK[..], &(list.len() as u32).to_le_bytes(), &checksum.to_le_bytes()].concat()
 }
 
 impl BlobStore {
-    /// The header of a closed replica's checkpoint, and the records of the first of `numbers`. A
-    /// record is empty if there is no good copy. Without a header, the files were searched.
+    /// Returns a closed replica's checkpoint header, and the records of as many leading `numbers`
+    /// as fit into a response. A record is empty if there is no good copy. The header is `None` if
+    /// the checkpoint is lost.
     pub(crate) fn remains(&self, group: GroupId, numbers: &[u64]) -> (Option<Bytes>, Vec<Bytes>) {
         let checkpoint = self.rows.peek(group);
         let rows = checkpoint.as_ref().map_or(&[][..], |checkpoint| &checkpoint.rows);

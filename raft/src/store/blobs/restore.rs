@@ -1,7 +1,9 @@
-//! Writes lost chunks of a closed replica again, from the payloads of other replicas.
+//! Rewrites the lost chunks of a closed replica, with payloads fetched from other replicas.
 //!
-//! A chunk is lost with its file or with both copies of its list. Its row still says which payloads
-//! it had. Each chunk goes to a new file and is committed alone, so an interruption loses little.
+//! A chunk is a range of messages whose payloads were written together, with a list that locates
+//! them. It is lost with its file, or with both copies of its list. Its row still says which
+//! payloads it had. Each chunk goes to a new file and is committed alone, so an interruption loses
+//! little.
 
 use bytes::Bytes;
 
@@ -18,13 +20,13 @@ use crate::types::GroupId;
 pub(crate) struct Restoring {
     group: GroupId,
     pub(crate) header: Bytes,
-    /// The newest first. The last one is being written.
+    /// The lost chunks, newest first. The last element is the current chunk.
     lost: Vec<(u64, Entry)>,
-    /// Has only what was written of that chunk.
+    /// An index that holds only the written part of the current chunk.
     index: BlobIndex,
-    /// Its payloads that are not written yet.
+    /// The current chunk's payloads that are not written yet.
     waiting: Vec<(u64, MessageRow)>,
-    /// The next file number and the active file before that chunk.
+    /// The next file number and the active file before the current chunk, for a rollback.
     before: (u64, Option<ActiveFile>),
 }
 
@@ -37,7 +39,7 @@ impl BlobStore {
         };
         let (mut index, mut lost, mut open) = (self.new_index(group)?, Vec::new(), (0, None));
         for (first, entry) in chunks::in_rows(&checkpoint.rows) {
-            // An absent file may come back, so its number is taken.
+            // An absent file may be put back, so its number must not be reused.
             index.next_file = index.next_file.max(entry.file.saturating_add(1));
             if open.0 != entry.file {
                 open = (entry.file, self.open_muted(group, entry.file));
@@ -59,12 +61,12 @@ impl Restoring {
         self.lost.last().map(|(first, entry)| (entry.numbers(*first), entry.is_run))
     }
 
-    /// Whether a message of that chunk has a row, to which other rows may refer.
+    /// Whether a message of the current chunk has its own row, to which other rows may refer.
     pub(crate) fn has_row(&self, number: u64) -> bool {
         self.lost.last().is_some_and(|(first, entry)| entry.with_row.has(number - first))
     }
 
-    /// Adds its next payloads. Those of a run are written at once, because it may be large.
+    /// Adds payloads to the current chunk. A run may be large, so its payloads are written at once.
     pub(crate) fn add(&mut self, payloads: Vec<(u64, MessageRow)>) -> Result<(), StoreError> {
         if self.lost.last().is_some_and(|(_, entry)| entry.is_run) {
             self.index.add_runs(&payloads)?;
@@ -91,7 +93,7 @@ impl Restoring {
         Ok(())
     }
 
-    /// Leaves the chunk lost, and frees what was written of it.
+    /// Gives up the current chunk, and frees what was written of it.
     pub(crate) fn skip(&mut self) -> Result<(), StoreError> {
         self.lost.pop();
         self.waiting.clear();

@@ -1,8 +1,9 @@
-//! Lets a staged snapshot keep payloads that are already in files.
+//! Lets an incoming snapshot reuse the payloads that this replica already has in files.
 //!
-//! Its index starts with the chunks of the checkpoint, or of an interrupted transfer. The sender
-//! names each payload that is still live, and the others are dropped at the commit. The files are
-//! shared with the checkpoint until then, so a snapshot never writes to them or removes them.
+//! A lagging replica has most of the leader's payloads, so the sender omits them. The staged
+//! snapshot's index starts with the chunks of the checkpoint, or of an interrupted transfer. The
+//! sender names each payload that is still live, and the commit drops the others. Until then the
+//! files are shared with the checkpoint, so the snapshot never writes to them or removes them.
 
 use std::collections::BTreeMap;
 
@@ -52,7 +53,7 @@ impl BlobStore {
         Ok(())
     }
 
-    /// The payloads that the staged snapshot has in files; the lowest, if they are very scattered.
+    /// Returns the numbers of the staged payloads. A very scattered set is cut to its lowest part.
     pub fn staged_payloads(&self, group: GroupId) -> Numbers {
         let (staged, mut numbers) = (self.staged.lock(), Numbers::default());
         for (first, entry) in staged.get(&group).iter().flat_map(|it| it.index.chunks.iter()) {
@@ -73,7 +74,7 @@ impl BlobStore {
             for (first, entry) in index.chunks.iter_mut() {
                 (entry.with_row, entry.changed) = (Bits::default(), true);
                 unconfirmed.insert(first, entry.live.clone());
-                // Payloads between these chunks become rows, so that no new chunk overlaps them.
+                // New payloads below `end` become rows, so that no new chunk overlaps these chunks.
                 index.end = first + entry.live.iter().last().unwrap_or(0) + 1;
             }
             Ok(Delta::whole(Vec::new()))
@@ -83,7 +84,7 @@ impl BlobStore {
     /// Stages rows whose payloads the sender omitted: their keys and delivery histories.
     ///
     /// # Errors
-    /// Any error of the store; [`StoreError::Unreadable`] if such a payload is not here.
+    /// Any error of the store; [`StoreError::Unreadable`] if an omitted payload is not staged.
     pub fn keep(&self, group: GroupId, omitted: Vec<(Bytes, Bytes)>) -> Result<(), StoreError> {
         self.change_staged(group, |staged| {
             let missing = || StoreError::Unreadable("an omitted payload is not here".into());
@@ -111,7 +112,7 @@ impl Staged {
         Staged { first_own_file: index.next_file, index, unconfirmed: BTreeMap::new() }
     }
 
-    /// Notes that the sender has the row with this key.
+    /// Records that the sender has the row with this key.
     pub(super) fn confirm(&mut self, key: &[u8]) {
         if let Some(number) = message_in(key)
             && let Some((first, bits)) = self.unconfirmed.range_mut(..=number).next_back()

@@ -1,8 +1,9 @@
-//! Writes blocks as runs (`machine/src/base/run.rs`).
+//! Writes a video stream's blocks as *runs* (`machine/src/base/run.rs`), chunks that can grow.
 //!
-//! A camera's checkpoint has only a few blocks. So they join the newest chunk: their records are
-//! appended to its file, followed by a longer copy of its list. Nothing is overwritten, and the old
-//! list stays valid for the previous checkpoint.
+//! Each checkpoint of a video stream has only a few new blocks, and a chunk for each would waste
+//! memory. So the blocks join the newest chunk. Their records are appended to its file, followed by
+//! a longer copy of the list that locates them. Nothing is overwritten, so the old list stays valid
+//! for the previous checkpoint.
 
 use super::chunks::Entry;
 use super::files;
@@ -11,10 +12,10 @@ use super::write::CHUNK_BYTES_MAX;
 use crate::machine::{ChunkWriter, MessageRow, Run};
 use crate::store::StoreError;
 
-/// A group's new files grow by the usual size for each this many files that it has. Every file
+/// A group's file size grows by `file_bytes` each time it has this many more files. Every file
 /// takes memory, but a large one keeps expired blocks for longer.
 const FILES_PER_STEP: u64 = 8;
-/// They grow to this multiple of the usual size.
+/// The largest file size, as a multiple of `file_bytes`.
 const STEPS_MAX: u64 = 8;
 
 impl BlobIndex {

@@ -1,5 +1,8 @@
-//! Stages an incoming snapshot. Payloads go to files as they arrive, so any size takes little
-//! memory.
+//! Stages and installs an incoming snapshot, and loads a group's machine from its checkpoint.
+//!
+//! A snapshot arrives in parts, and is *staged* beside the current checkpoint. Its payloads go to
+//! files as they arrive, so they take little memory. It replaces the checkpoint only after a
+//! machine was built from it, so an invalid snapshot destroys nothing.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +18,7 @@ impl BlobStore {
     /// See [`Store::stage`](crate::store::Store::stage). Values are encoded.
     ///
     /// # Errors
-    /// Any error of the store; [`StoreError::Unreadable`] if a value makes no sense.
+    /// Any error of the store; [`StoreError::Unreadable`] if a message row cannot be decoded.
     pub fn stage(&self, group: GroupId, part: Delta) -> Result<(), StoreError> {
         let clear = part.clear;
         if clear {
@@ -56,7 +59,7 @@ impl BlobStore {
     /// Makes the staged snapshot the group's checkpoint, if it is a valid state.
     ///
     /// # Errors
-    /// Any error of the store; [`StoreError::Unreadable`] if no machine can be made of it.
+    /// Any error of the store; [`StoreError::Unreadable`] if the rows are no valid machine.
     pub fn commit(
         &self,
         group: GroupId,
@@ -113,9 +116,11 @@ impl BlobStore {
         self.load_checked(group, kind, &|_| true)
     }
 
-    /// Like [`BlobStore::load_machine`]. `suffices` gets the header, if there is a checkpoint, and
-    /// says whether the log goes on from there. Otherwise a later checkpoint is lost, and all files
-    /// stay until the group has a whole state again.
+    /// Like [`BlobStore::load_machine`], but checks that the checkpoint is recent enough.
+    ///
+    /// `log_continues` gets the header, if any, and says whether the log continues from there. If
+    /// not, a later checkpoint is lost, and all files stay until the group has a complete state
+    /// again.
     pub(crate) fn load_checked(
         &self,
         group: GroupId,
@@ -153,7 +158,7 @@ impl BlobStore {
     }
 }
 
-/// A machine whose next delta builds on what is stored.
+/// Builds a machine, and clears its changes, so that its next delta builds on the stored state.
 fn machine(kind: MachineKind, loaded: Loaded) -> Result<Machine, StoreError> {
     let machine = Machine::load_with(kind, loaded.rows, loaded.chunks);
     let mut machine = machine.map_err(|error| match error {

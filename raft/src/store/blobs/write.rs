@@ -1,4 +1,8 @@
-//! Appends chunks of payloads to the active file.
+//! Appends payloads to a group's active file, and compacts files that are nearly empty.
+//!
+//! Payloads are written in chunks: the records of neighbouring messages, then two copies of the
+//! list that locates them. A file can be removed only when none of its messages is live. So the
+//! last few live payloads of an old file are moved to the active one.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,17 +21,17 @@ use crate::machine::{
 };
 use crate::store::StoreError;
 
-/// A chunk is complete with the payload that reaches this: it is put together in memory.
+/// A chunk ends with the payload that reaches this size, because it is assembled in memory.
 pub(super) const CHUNK_BYTES_MAX: u64 = 4 << 20;
-/// A file with less than this share of live payloads is compacted.
+/// A file is compacted when less than one in this many of its payloads is live.
 const SPARSE_SHARE: u64 = 8;
-/// The same for blocks of time series, where the remainder may stay for a year.
+/// The share for blocks of time series, whose last live blocks may stay for a year.
 const SPARSE_SHARE_OF_POINTS: u64 = 2;
-/// A file with more payloads than this keeps them.
+/// A file with more live payloads than this is not compacted.
 const MOVED_MAX: u64 = 16 * 1024;
 /// The limit on unsynced bytes. More would delay the WAL's syncs.
 const UNSYNCED_BYTES_MAX: u64 = 2 << 20;
-/// A larger summary does not go into a row. It has the names of many message groups.
+/// A larger summary is left out of the row. Many message group names can make it that large.
 const SUMMARY_BYTES_MAX: usize = 8 << 10;
 
 impl BlobIndex {
@@ -73,7 +77,7 @@ impl BlobIndex {
         with_row: Bits,
         claimed: &Claimed,
     ) -> Result<Placed, StoreError> {
-        // Only the file that has the claim can use it, so that one may grow further.
+        // The claim is valid only for this file, so let the file grow further.
         let factor = if claimed.is_empty() { 1 } else { 2 };
         let mut last = self.take_last(self.options.file_bytes * factor)?;
         let start = u32::try_from(last.end).expect("a file is far smaller than 4 GiB");
@@ -92,7 +96,7 @@ impl BlobIndex {
         Ok(placed)
     }
 
-    /// Adds summaries to the rows of untouched chunks, which spares a load their lists.
+    /// Adds summaries to the rows of untouched chunks, so that a load need not read their lists.
     pub(super) fn summarise(&mut self) {
         if self.has_blocks || self.has_points {
             return;
@@ -112,7 +116,7 @@ impl BlobIndex {
     /// Moves the live payloads out of nearly empty files. Chunks are not merged, because they could
     /// overlap others.
     ///
-    /// Blocks of records stay. They expire in order, so their file is soon empty anyway.
+    /// Blocks of stream records are not moved. They expire in order, so their file is soon empty.
     pub(super) fn move_remains(&mut self) -> Result<Placed, StoreError> {
         if self.has_blocks && !self.has_points {
             return Ok(Placed::new());
@@ -149,8 +153,7 @@ impl BlobIndex {
             if Stored::check(&stored.collect::<Vec<_>>()).is_err() {
                 continue;
             }
-            // Its first message may be gone: the chunk keeps its place in the order, and its row
-            // its key.
+            // Keep `first` even if that message is gone, so that the chunk's order and key stay.
             self.chunks.remove(first);
             placed.extend(self.add_chunk(first, &messages, entry.with_row, &Claimed::default())?);
         }
@@ -228,8 +231,8 @@ impl ActiveFile {
         Ok(Entry::new(self.number, [list_at, copy_at], list, payloads))
     }
 
-    /// Frees what a failed write has appended after `end`. Those bytes were the last free ones of
-    /// the disk, and the checkpoint that deletes this file needs some.
+    /// Frees what a failed write has appended after `end`. That write may have taken the disk's
+    /// last free bytes, which the next checkpoint needs.
     pub(super) fn truncate(self) -> Result<(), StoreError> {
         self.file.allocate(self.end).map_err(failed)?;
         self.file.sync_data().map_err(failed)

@@ -1,4 +1,4 @@
-//! The job queue of the checkpoint worker.
+//! The bounded job queue of the checkpoint worker. It decides which job runs next.
 //!
 //! Loads go first, because a client is waiting for a parked group. They never overtake a job of
 //! their own group. After [`LOADS_MAX`] loads in a row, the oldest job runs.
@@ -16,10 +16,10 @@ use crate::machine::{Delta, Machine, MachineKind, Stored};
 use crate::store::{BlobStore, StoreError};
 use crate::types::GroupId;
 
-/// Jobs that may be handed in at a time, and as many loads beside them. Further callers wait. This
+/// The most jobs in the queue, and separately the most loads. Further callers wait for a slot. This
 /// also bounds the writes that become durable together.
 const QUEUE_MAX: usize = 16;
-/// Loads that may pass in a row. Logs grow while their checkpoints wait.
+/// The most loads that may overtake in a row, because logs grow while their checkpoints wait.
 const LOADS_MAX: usize = 16;
 
 pub(super) type Answer<T> = oneshot::Sender<Result<T, StoreError>>;
@@ -49,10 +49,10 @@ pub(super) struct Job {
 
 pub(super) struct Jobs {
     queue: Mutex<VecDeque<Job>>,
-    /// Loads that have passed the oldest job.
+    /// The number of loads that have overtaken the oldest job.
     passed: AtomicUsize,
     slots: Arc<Semaphore>,
-    /// Thousands of writes wait for `slots` when many groups are parked at once.
+    /// Loads have their own slots, because thousands of writes wait when many groups are parked.
     load_slots: Arc<Semaphore>,
     /// The number of each group's callers that wait for a slot.
     outside: Mutex<BTreeMap<GroupId, usize>>,
@@ -71,7 +71,7 @@ impl Default for Jobs {
 }
 
 impl Jobs {
-    /// Hands in a job as soon as there is a slot for it.
+    /// Queues a job as soon as there is a slot for it.
     pub(super) async fn add(&self, group: GroupId, task: Task) -> Result<(), StoreError> {
         let is_first = !self.outside.lock().contains_key(&group);
         let slots = match task {
@@ -97,13 +97,13 @@ impl Jobs {
         jobs.remove(at)
     }
 
-    /// Jobs that were handed in and are not answered yet.
+    /// Counts the jobs that are queued or running.
     pub(super) fn count(&self) -> usize {
         2 * QUEUE_MAX - self.slots.available_permits() - self.load_slots.available_permits()
     }
 }
 
-/// A caller that waits for a slot, as long as this lives.
+/// A guard that counts its caller as waiting for a slot.
 struct SlotWaiter<'a>(&'a Jobs, GroupId);
 
 impl SlotWaiter<'_> {

@@ -1,6 +1,8 @@
-//! The worker that reads and writes checkpoints, and its handle.
+//! The worker thread that reads and writes the checkpoints of all groups, and its async handle.
 //!
-//! Consecutive writes form a *round*, and become durable together.
+//! The store's calls block on the disk, so they must not run on the async runtime. Callers queue a
+//! job (`jobs.rs`) and await its result. Consecutive writes of different groups form a *round*,
+//! which is synced together, so that many small checkpoints share the cost.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -41,9 +43,9 @@ pub struct CheckpointStats {
     pub written_ns: HistogramSnapshot,
     /// Checkpoints that could not be written.
     pub failed: u64,
-    /// Installed snapshots among them.
+    /// The number of snapshots that were installed as checkpoints.
     pub installed: u64,
-    /// Jobs that wait for the worker, or are its present one.
+    /// The number of jobs that are queued or running.
     pub waiting: usize,
     /// Damaged checkpoints that were set aside and not replaced yet.
     pub put_aside: usize,
@@ -78,7 +80,7 @@ impl Checkpointer {
         &self.store.budget
     }
 
-    /// See [`BlobStore::trim_segments`]. It runs beside the worker.
+    /// See [`BlobStore::trim_segments`]. It runs on an I/O thread, not on the worker.
     pub(crate) async fn trim_segments(&self, env: &Env) -> std::io::Result<()> {
         let store = self.store.clone();
         match store.should_trim_segments() {
@@ -117,7 +119,8 @@ impl Checkpointer {
         self.ask(group, |answer| Task::Load(kind, Box::new(suffices), answer)).await
     }
 
-    /// See [`BlobStore::remains`]. It runs beside the worker, because it may read all files.
+    /// See [`BlobStore::read_surviving_payloads`]. It may read all files, so it runs on an I/O
+    /// thread.
     pub(crate) async fn remains(
         &self,
         env: &Env,

@@ -1,4 +1,7 @@
-//! Compacts a file that has more dead bytes than live ones.
+//! Compacts a checkpoint file that has more dead bytes than live ones.
+//!
+//! Deltas are only appended, so overwritten and deleted rows pile up and slow down each load.
+//! Compaction copies the live rows to a new file, the group's next generation.
 
 use std::sync::Arc;
 
@@ -25,8 +28,8 @@ impl Open {
 }
 
 impl Place {
-    /// Copies the rows that are left into a new file, row by row: a state of any size takes no
-    /// memory here.
+    /// Copies the live rows into a new file. It streams them, so their values are never all in
+    /// memory.
     pub(super) fn rewrite(
         &self,
         group: GroupId,

@@ -1,8 +1,8 @@
 //! Corrects one flipped bit in the head or in a record of a checkpoint file.
 //!
-//! Replicas cut their checkpoints at different entries, so no peer has a copy of a record. But a
-//! CRC-32C locates a single wrong bit. Greater damage may look like one, so a correction counts
-//! only when the next commit's digest confirms it.
+//! Replicas take their checkpoints at different entries, so no peer has a copy of a record. But a
+//! CRC-32C can locate a single wrong bit. Greater damage may look like one bit, so a correction
+//! counts only when the next commit's digest confirms it.
 
 use super::format::{self, FileId, FormatError, HEAD_BYTES, RECORD_HEAD_BYTES};
 
@@ -46,7 +46,7 @@ fn locate(syndrome: u32, length: usize) -> Option<usize> {
     if syndrome.is_power_of_two() {
         return Some(syndrome.trailing_zeros() as usize);
     }
-    // A bit changes the checksum by what the generator makes of it in the bits that follow.
+    // Each step computes how a flip of the next earlier bit would change the checksum.
     let mut effect = 1;
     (LENGTH_BITS.start..length * 8).rev().find(|_| {
         effect = (effect >> 1) ^ if effect & 1 == 1 { POLYNOMIAL } else { 0 };
@@ -54,7 +54,7 @@ fn locate(syndrome: u32, length: usize) -> Option<usize> {
     })
 }
 
-/// Returns the offset of the bit's byte.
+/// Flips a bit, and returns the offset of its byte.
 fn flip(bytes: &mut [u8], bit: usize) -> usize {
     bytes[bit / 8] ^= 1 << (bit % 8);
     bit / 8

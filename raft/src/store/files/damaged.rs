@@ -1,11 +1,14 @@
-//! Sets damaged checkpoint files aside, and removes replaced ones.
+//! Sets damaged checkpoint files aside, and removes files that are no longer needed.
+//!
+//! A damaged file may be the last copy of a group's state. So it is renamed to `.damaged` and kept,
+//! until the group has a newer durable checkpoint or leaves this node.
 
 use super::{FileStore, Groups};
 use crate::store::{DamagedCheckpoint, StoreError, files};
 use crate::types::GroupId;
 
 impl FileStore {
-    /// Puts the newest file of a group aside. The one before it counts then, if there is one.
+    /// Sets a group's newest file aside. The previous generation becomes current, if it exists.
     pub(super) fn put_newest_aside(&self, group: GroupId, reason: &str) -> Result<(), StoreError> {
         self.change(|groups| self.aside_locked(groups, group, reason))
     }

@@ -1,9 +1,10 @@
-//! The digest of a set of rows is the sum of their hashes. So order does not matter, and an update
-//! is incremental.
+//! The hash of one row, from which the digest of a group's state is built.
 //!
-//! It is on disk, and replicas compare it: it must never change.
+//! The digest is the sum of all rows' hashes. So order does not matter, and an update is
+//! incremental. Checkpoint files store it to detect missing or stale rows, and replicas compare it
+//! to detect divergence. The function must therefore never change.
 
-/// splitmix64's finisher, as in the machines' `mix`. It is repeated here because this one is on
+/// The finalizer of SplitMix64. The machines have the same `mix`, but this copy defines a format on
 /// disk.
 fn mix(mut bits: u64) -> u64 {
     bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -21,7 +22,7 @@ pub(crate) fn row_hash(key: &[u8], value: &[u8]) -> u64 {
 fn hash_bytes(mut state: u64, bytes: &[u8]) -> u64 {
     let (words, rest) = bytes.as_chunks::<8>();
     for word in words {
-        // The multiplication keeps a word that is zero from doing nothing.
+        // The multiplication ensures that a zero word still changes the state.
         state = mix(state.wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ u64::from_le_bytes(*word));
     }
     let mut last = [0; 8];

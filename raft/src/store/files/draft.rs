@@ -1,4 +1,7 @@
-//! A new checkpoint file. It gets its final name only once it is complete, durable and verified.
+//! Builds a new checkpoint file, for a whole state, a compaction or an incoming snapshot.
+//!
+//! The *draft* is written under a temporary `.part` name. It gets its final name only once it is
+//! complete, synced and read back. So a crash or a full disk never harms the current checkpoint.
 
 use std::path::PathBuf;
 
@@ -22,7 +25,7 @@ pub(super) struct Draft {
     index: Index,
 }
 
-/// A complete draft, and the generation that it is to be.
+/// A draft with its commit record, and the generation that it will become.
 pub(super) struct Closed(Draft, u64);
 
 /// A file that is open for appending.
@@ -30,7 +33,7 @@ pub(super) struct Open {
     pub(super) tail: Tail,
     pub(super) index: Index,
     pub(super) commit: Committed,
-    /// Whether what follows the last commit has to be removed before anything is appended.
+    /// Whether an incomplete write follows the last commit. It is truncated before the next append.
     pub(super) is_torn: bool,
 }
 
@@ -76,19 +79,19 @@ impl Draft {
         Ok(())
     }
 
-    /// The rows so far.
+    /// Reads the draft's rows back from its file.
     pub(super) fn rows(&mut self, place: &Place) -> Result<Rows, ReadError> {
         self.tail.flush()?;
         let end = self.tail.end();
         self.source(place).read_draft(end)
     }
 
-    /// Hands everything to the operating system, so that a lack of space is known now.
+    /// Writes the buffer without a sync, so that a full disk is noticed now.
     pub(super) fn flush(&mut self) -> Result<(), StoreError> {
         self.tail.flush()
     }
 
-    /// Closes the file, durably, reads it back, and lets it be this generation.
+    /// Commits, syncs and verifies the file, and durably renames it to `generation`.
     pub(super) fn finish(
         self,
         place: &Place,
@@ -102,7 +105,7 @@ impl Draft {
         Ok(open)
     }
 
-    /// Appends the commit record, and hands everything to the operating system.
+    /// Appends the commit record, and writes the buffer without a sync.
     pub(super) fn close(
         mut self,
         place: &Place,

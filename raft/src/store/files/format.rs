@@ -1,4 +1,5 @@
-//! The format of a checkpoint file. All numbers are little-endian.
+//! The on-disk format of a checkpoint file: a head, then the puts, deletes and commit of each
+//! delta. All numbers are little-endian.
 //!
 //! | part   | bytes                                                                                   |
 //! |--------|-----------------------------------------------------------------------------------------|
@@ -30,7 +31,7 @@ pub(super) const HEAD_BYTES: usize = 32;
 pub(super) const RECORD_HEAD_BYTES: usize = 9;
 /// The bytes of a put before its key.
 pub(super) const PUT_HEAD_BYTES: usize = RECORD_HEAD_BYTES + 4;
-/// A record's body is not longer. A row has at most one message, which is far smaller.
+/// The size limit of a record's body. A row has at most one message, which is far smaller.
 pub(super) const BODY_BYTES_MAX: usize = 64 << 20;
 
 const PUT: u8 = 1;
@@ -45,11 +46,10 @@ const COMMIT_BYTES: usize = 40;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct FileId {
     pub(super) group: GroupId,
-    /// Drawn at random for each file.
+    /// A random number, which seeds the checksums of the file's records.
     pub(super) id: u64,
 }
 
-/// One record.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Record<'a> {
     Put { key: &'a [u8], value: &'a [u8] },
@@ -60,13 +60,13 @@ pub(super) enum Record<'a> {
 /// The record that commits a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Commit<'a> {
-    /// The file's generation, which its name says, too.
+    /// The file's generation, which must match its name.
     pub(super) generation: u64,
-    /// Counts the commits of the file.
+    /// The commit's number within the file, from 1.
     pub(super) number: u64,
-    /// How many rows there are.
+    /// The number of live rows after this commit.
     pub(super) rows: u64,
-    /// See `digest.rs`.
+    /// The sum of the live rows' hashes (`digest.rs`).
     pub(super) digest: u64,
     /// The checkpoint's header.
     pub(super) header: &'a [u8],
@@ -114,7 +114,7 @@ pub(super) fn read_head(head: &[u8; HEAD_BYTES]) -> Result<FileId, FormatError> 
     Ok(FileId { group: GroupId(u64_at(head, 12)), id: u64_at(head, 20) })
 }
 
-/// Appends a record that will stand at `position` of a file.
+/// Encodes a record for offset `position` of a file, and appends it to `buffer`.
 ///
 /// # Errors
 /// If it is longer than [`BODY_BYTES_MAX`].
@@ -164,18 +164,18 @@ pub(super) fn append(
     Ok(())
 }
 
-/// The length of a record that begins with these bytes, head included; none if no record does.
+/// Returns a record's length with its head, or `None` if the length field exceeds the limit.
 pub(super) fn record_bytes(head: &[u8; RECORD_HEAD_BYTES]) -> Option<usize> {
     let length = u32_at(head, 4) as usize;
     (length <= BODY_BYTES_MAX).then_some(RECORD_HEAD_BYTES + length)
 }
 
-/// The checksum that a whole record has, XOR the one that it should have.
+/// Returns the XOR of a record's stored and computed checksums. It is 0 for an intact record.
 pub(super) fn syndrome(record: &[u8], file: FileId, position: u64) -> u32 {
     u32_at(record, 0) ^ checksum(file, position, &record[4..])
 }
 
-/// The record in bytes that stand at `position` of a file. Decrypts them in place.
+/// Decodes the record that was read from offset `position` of a file. Decrypts it in place.
 pub(super) fn read<'a>(
     bytes: &'a mut [u8],
     cipher: &Cipher,
@@ -211,7 +211,7 @@ pub(super) fn read<'a>(
                 header,
             }))
         }
-        // The checksum matches, so it was written this way.
+        // The checksum matches, so this is a newer format and not damage.
         _ => Err(FormatError::TooNew(format!(
             "a record of kind {stored_kind}, and this build knows {PUT} to {COMMIT}"
         ))),

@@ -1,4 +1,5 @@
-//! A compact index of a file's rows: a key fingerprint, a hash and a position for each.
+//! A compact index of a checkpoint file's live rows: a key fingerprint, a hash and a position each.
+//! It keeps the file's digest current, and tells compaction which records are live.
 //!
 //! That is 24 bytes per row, or about 40 with the table's free slots. Whole keys would double it.
 //! With a million rows, the chance of a 64-bit collision is one in thirty million. Each process
@@ -11,13 +12,13 @@ use rustc_hash::FxHashMap;
 use super::digest::row_hash;
 use super::format::PUT_HEAD_BYTES;
 
-/// Bits of a slot that say where the record is: files are smaller than a tebibyte.
+/// The bits of a slot that hold the record's offset. Files are smaller than a tebibyte.
 const POSITION_BITS: u32 = 40;
 pub(super) const FILE_BYTES_MAX: u64 = 1 << POSITION_BITS;
 /// Lengths are counted in this unit, so that they fit into the remaining bits.
 const LENGTH_UNIT: u64 = 16;
 
-/// One row.
+/// A row's hash, and its record's length and offset packed into one word.
 #[derive(Clone, Copy)]
 pub(super) struct Slot {
     hash: u64,
@@ -40,7 +41,7 @@ impl Slot {
     }
 }
 
-/// Makes fingerprints of keys.
+/// Hashes keys to 64-bit fingerprints, with a random seed.
 #[derive(Clone, Default)]
 pub(super) struct Fingerprints(RandomState);
 
@@ -77,7 +78,7 @@ impl Index {
         }
     }
 
-    /// Whether the record at this position is what there is of its row.
+    /// Whether the record at `position` is the current version of its row.
     pub(super) fn is_live(&self, fingerprint: u64, position: u64) -> bool {
         let slot = self.slots.get(&fingerprint);
         slot.is_some_and(|slot| slot.position() == position)

@@ -1,5 +1,8 @@
-//! An LRU cache of file indexes, bounded by rows and files. Any other group's file is read again
-//! before its next write, so idle groups cost no memory.
+//! An LRU cache of open checkpoint files and their row indexes, bounded by rows and by files.
+//!
+//! Appending a delta needs the file's index, to update the digest. Keeping every index would cost
+//! memory for thousands of idle groups. An evicted group's file is read again before its next
+//! write.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +13,7 @@ use crate::types::GroupId;
 #[derive(Default)]
 pub(super) struct IndexCache {
     open: BTreeMap<GroupId, (u64, Open)>,
-    /// By when they were used, in a count of uses.
+    /// The cached groups, keyed by the value of `uses` at their last use.
     by_use: BTreeMap<u64, GroupId>,
     uses: u64,
     rows: u64,

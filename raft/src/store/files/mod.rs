@@ -61,10 +61,9 @@ const DAMAGED: &str = "damaged";
 pub struct FileStoreOptions {
     /// A smaller file is never compacted.
     pub compact_bytes_min: u64,
-    /// Rows whose places are kept in memory, over all groups, beside those of the group that is
-    /// written.
+    /// The most rows in the cached indexes of all groups. The newest index is kept even beyond it.
     pub warm_rows_max: u64,
-    /// Files that are kept open.
+    /// The most checkpoint files that are kept open.
     pub warm_groups_max: usize,
 }
 
@@ -100,7 +99,7 @@ struct Place {
 
 struct State {
     groups: Groups,
-    /// The first failure to write: nothing is written after it.
+    /// The first write failure. The store writes nothing after it.
     failed: Option<String>,
 }
 
@@ -164,7 +163,7 @@ impl FileStore {
 }
 
 impl Place {
-    /// Lists the directory.
+    /// Creates and lists the directory, and removes unfinished files.
     #[allow(clippy::type_complexity)]
     fn open(&self) -> io::Result<(Groups, BTreeMap<GroupId, Vec<DamagedCheckpoint>>)> {
         self.disk.create_dir_all(&self.directory)?;
@@ -191,7 +190,7 @@ impl Place {
         StoreError::Failed(format!("{} {what}: {error}", path.display()))
     }
 
-    /// Removes a file; one that is not there is no error.
+    /// Removes a file. A missing file is not an error.
     fn remove(&self, path: &Path) -> Result<(), StoreError> {
         match self.disk.remove_file(path) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => {
@@ -278,21 +277,21 @@ impl Store for FileStore {
     }
 }
 
-/// One group.
+/// The checkpoint files of one group.
 #[derive(Default)]
 struct Group {
     /// Its generations, in order. The last is current; an earlier one stays until that is verified.
     generations: Vec<u64>,
     /// The newest damaged generation; 0 if there is none.
     aside: u64,
-    /// The generation and the number of the last commit that this process has seen. It tells a file
-    /// that was cut short from one whose last write was torn.
+    /// The generation and the number of the last commit that this process has seen. It
+    /// distinguishes a truncated file from one whose last write was torn.
     seen: (u64, u64),
     /// A staged snapshot. Boxed, because few groups have one.
     draft: Option<Box<Draft>>,
 }
 
-/// All groups.
+/// The checkpoint files of all groups, and their cached indexes.
 #[derive(Default)]
 struct Groups {
     all: BTreeMap<GroupId, Group>,
@@ -305,7 +304,7 @@ impl Group {
         self.generations.last().copied()
     }
 
-    /// A number that no file of the group has.
+    /// A generation above those of all the group's files, including damaged ones.
     fn next_generation(&self) -> u64 {
         self.newest().unwrap_or(0).max(self.aside) + 1
     }
@@ -322,7 +321,6 @@ impl Groups {
         self.warm.keep(group, open, options);
     }
 
-    /// Forgets a group.
     fn remove(&mut self, group: GroupId) {
         self.all.remove(&group);
         drop(self.warm.take(group));

@@ -1,4 +1,7 @@
-//! Reads a file up to its last commit, and verifies checksums, row count and digest.
+//! Reads a checkpoint file up to its last commit, and verifies checksums, row count and digest.
+//!
+//! Records take effect only at their commit, so a torn last write is ignored. An invalid record is
+//! damage instead if a later write's commit follows it, because that proves it was once durable.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -25,7 +28,7 @@ pub(super) struct Found {
     pub(super) index: Index,
     /// The file's last commit.
     pub(super) commit: Committed,
-    /// Whether something follows it: a write that was cut short.
+    /// Whether an incomplete write follows the last commit.
     pub(super) is_torn: bool,
 }
 
@@ -106,7 +109,7 @@ impl Source<'_> {
         })
     }
 
-    /// Reads all rows of a file that nothing is committed in yet.
+    /// Reads all rows of a draft, which has no commit yet.
     pub(super) fn read_draft(self, end: u64) -> Result<Rows, ReadError> {
         let mut records = Records::open(self.path, self.file.clone(), self.cipher, self.group)?;
         let mut rows = Rows::new();

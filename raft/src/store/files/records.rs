@@ -1,4 +1,7 @@
-//! Reads a file's records in order, with a bounded buffer.
+//! Reads a checkpoint file's records in order, with a bounded buffer.
+//!
+//! It verifies each checksum and corrects single flipped bits (`correct.rs`). After an invalid
+//! record it can search for later commits, which `read.rs` needs to tell damage from a torn write.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -25,13 +28,13 @@ pub(super) struct Records<'a> {
     buffer: Vec<u8>,
     /// Where the buffer begins in the file.
     buffer_at: u64,
-    /// The bytes in which a bit was corrected, and their right values.
+    /// The offsets and correct values of the bytes in which a bit was corrected.
     pub(super) corrected: Vec<(u64, u8)>,
 }
 
 /// The result of reading a record.
 pub(super) enum Next<'a> {
-    /// A record, and where it is.
+    /// A valid record and its offset.
     Record(u64, Record<'a>),
     /// No whole record is there: the end, a torn write, or damage.
     Nothing { position: u64 },
@@ -94,10 +97,9 @@ impl<'a> Records<'a> {
         }
     }
 
-    /// The number of the last commit after `position`, if any. Damage before it is in committed
-    /// data.
+    /// Searches the rest of the file from `position`, and returns the number of its last commit.
     pub(super) fn last_commit_behind(&mut self, position: u64) -> Result<Option<u64>, ReadError> {
-        /// A mark behind a record's head.
+        /// The length of a record's head and a commit mark.
         const LEAST: usize = RECORD_HEAD_BYTES + MARK.len();
         let mut last = None;
         self.position = position;
@@ -110,7 +112,7 @@ impl<'a> Records<'a> {
             let marks = window.windows(MARK.len()).enumerate().skip(RECORD_HEAD_BYTES);
             let mark = marks.filter(|(_, bytes)| *bytes == MARK).map(|(at, _)| at).next();
             let Some(mark) = mark else {
-                // The window's last bytes may be the beginning of a mark: they are looked at again.
+                // The window's last bytes may begin a mark, so the next window includes them.
                 self.position += (window.len() - LEAST + 1) as u64;
                 continue;
             };
@@ -150,8 +152,7 @@ impl<'a> Records<'a> {
         Ok(Some(length))
     }
 
-    /// Has the next record in the buffer, and returns its length; none if the file is too short for
-    /// it.
+    /// Buffers the next record and returns its length. Returns `None` if the file is too short.
     fn next_bytes(&mut self) -> Result<Option<usize>, ReadError> {
         let left = self.length - self.position;
         if left < RECORD_HEAD_BYTES as u64 {

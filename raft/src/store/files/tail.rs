@@ -1,4 +1,7 @@
-//! Appends records to a file, through a buffer.
+//! Appends records to a checkpoint file through a buffer.
+//!
+//! A large checkpoint is synced every 2 MiB, so that it never delays the log's syncs for long. A
+//! failed write may mean only a full disk, but a failed sync always fails the store.
 
 use std::io;
 use std::sync::Arc;
@@ -14,7 +17,7 @@ const BUFFER_BYTES: usize = 256 << 10;
 /// The limit on unsynced bytes. More would delay the WAL's syncs.
 const UNSYNCED_BYTES_MAX: u64 = 2 << 20;
 
-/// The end of a file.
+/// The writer at the end of a checkpoint file.
 pub(super) struct Tail {
     file: Arc<dyn DiskFile>,
     cipher: Cipher,
@@ -26,12 +29,12 @@ pub(super) struct Tail {
 }
 
 impl Tail {
-    /// Begins a file that is empty.
+    /// Starts an empty file, with its head in the buffer.
     pub(super) fn begin(file: Arc<dyn DiskFile>, cipher: Cipher, id: FileId) -> Tail {
         Tail { buffer: format::head(id).to_vec(), ..Tail::at(file, cipher, id, 0) }
     }
 
-    /// The end of a file that was read.
+    /// Continues an existing file at offset `end`.
     pub(super) fn at(file: Arc<dyn DiskFile>, cipher: Cipher, id: FileId, end: u64) -> Tail {
         Tail { file, cipher, id, written: end, unsynced: 0, buffer: Vec::new() }
     }
@@ -56,7 +59,7 @@ impl Tail {
         self.file.sync_data()
     }
 
-    /// Appends a record, and says where.
+    /// Appends a record, and returns its offset.
     pub(super) fn append(&mut self, record: &Record<'_>) -> Result<u64, StoreError> {
         let position = self.end();
         format::append(&mut self.buffer, &self.cipher, self.id, position, record)?;
@@ -69,7 +72,7 @@ impl Tail {
         Ok(position)
     }
 
-    /// Hands everything to the operating system.
+    /// Writes the buffer, and syncs if too many bytes are unsynced.
     pub(super) fn flush(&mut self) -> Result<(), StoreError> {
         let written = self.write_buffer();
         written.map_err(|error| StoreError::of_write("a checkpoint cannot be written", &error))?;
@@ -100,12 +103,12 @@ impl Tail {
         Ok(())
     }
 
-    /// Has the disk begin with what was flushed since the last sync.
+    /// Starts the writeback of the unsynced bytes, without waiting for it.
     pub(super) fn begin_sync(&self) {
         self.file.begin_sync(self.written - self.unsynced..self.written);
     }
 
-    /// Makes everything durable. The buffer's memory is given back: most groups write seldom.
+    /// Makes everything durable. Frees the buffer, because most groups seldom write.
     pub(super) fn sync(&mut self) -> Result<(), StoreError> {
         self.flush()?;
         self.sync_data()?;

@@ -1,4 +1,4 @@
-//! Loads, writes and stages a group's checkpoint.
+//! The operations of the file store: loading, writing and staging a group's checkpoint.
 //!
 //! The writes of several groups become durable together. All files are flushed at once and then
 //! synced, so the first sync commits the file system's journal for all. New files are then renamed,
@@ -70,12 +70,12 @@ impl FileStore {
             Err(ReadError::Damaged(reason) | ReadError::Rejected(StoreError::Reading(reason))) => {
                 Err(reason)
             }
-            // Its load rejects it, too.
+            // A version mismatch is not damage, and the load reports it.
             Err(ReadError::Rejected(_)) => Ok(0),
         }
     }
 
-    /// Hands a write to the operating system. `finish` makes it durable.
+    /// Writes a delta without a sync. `finish` makes it durable.
     pub(super) fn begin(
         &self,
         group: GroupId,
@@ -140,8 +140,8 @@ impl FileStore {
         })
     }
 
-    /// The index of the newest file, read if needed. A damaged file is set aside and gives `None`,
-    /// because the delta does not fit an older one.
+    /// Returns the newest file with its index, and reads it if it is not cached. A damaged file is
+    /// set aside and gives `None`, because the delta would not fit an older generation.
     fn opened(&self, groups: &mut Groups, group: GroupId) -> Result<Option<Open>, StoreError> {
         if let Some(open) = groups.warm.take(group) {
             return Ok(Some(open));
@@ -229,7 +229,7 @@ impl FileStore {
         })
     }
 
-    /// Makes writes durable, and lets them count. Returns the errors of those that failed.
+    /// Makes begun writes durable and current. Returns the errors of those that failed.
     pub(super) fn finish(&self, mut begun: Vec<(GroupId, Begun)>) -> BTreeMap<GroupId, StoreError> {
         if begun.len() > 1 {
             begun.iter_mut().for_each(|(_, write)| write.tail().begin_sync());
@@ -261,7 +261,7 @@ impl FileStore {
         failed
     }
 
-    /// A delta is durable. Its file is written anew if it is mostly dead.
+    /// Caches the file after a durable delta, or compacts it if it is mostly dead.
     fn keep_or_rewrite(
         &self,
         groups: &mut Groups,
@@ -305,7 +305,7 @@ impl Open {
 }
 
 impl Place {
-    /// Reads a file that must still have the commit that was `seen` last.
+    /// Reads a file, and verifies that it still has the commit that this process saw last.
     fn read_again(
         &self,
         group: GroupId,
@@ -352,11 +352,11 @@ impl Place {
     }
 }
 
-/// A write that the operating system has, with its commit record.
+/// A write that has its commit record, but is not synced yet.
 pub(super) enum Begun {
-    /// Appended to the file that counts.
+    /// A delta that was appended to the current file.
     Delta(Open),
-    /// In a new file.
+    /// A whole state in a new file.
     Whole(Closed),
 }
 

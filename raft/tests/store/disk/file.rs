@@ -1,4 +1,7 @@
-//! One open file of the disk.
+//! An open file of the store tests' in-memory disk.
+//!
+//! It keeps the durable bytes apart from the current ones, and records each unsynced write. The
+//! disk needs both to compute what a power loss would leave.
 
 use std::io;
 use std::sync::Arc;
@@ -26,8 +29,7 @@ impl DiskFile for Handle {
     fn write_all_at(&self, buf: &[u8], offset: u64) -> io::Result<()> {
         let mut world = self.0.lock();
         let outcome = world.add();
-        // The last write of all may have been done in part, and so may one for which there was too
-        // little room.
+        // The write that crashes, or that finds the disk full, stores half of its bytes.
         let done = match &outcome {
             Ok(()) => buf,
             Err(error) if error.kind() == io::ErrorKind::StorageFull => &buf[..buf.len() / 2],

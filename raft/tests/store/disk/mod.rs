@@ -1,9 +1,8 @@
-//! A disk in memory that ends at a chosen operation, and what is on it after the process was killed
-//! or the power went.
+//! An in-memory disk that crashes at a chosen operation, for the checkpoint store's tests.
 //!
-//! Data is durable by `sync_data`, names are by `sync_dir`. What is not may be there after a power
-//! loss, whole or in part: each sector of a write for itself, and names up to some point in their
-//! order.
+//! `after` returns what the next process would find. Data is durable after `sync_data`, and names
+//! after `sync_dir`. A power loss may keep any sectors of the unsynced writes, and any prefix of
+//! the unsynced name changes. The disk can also run out of space, or fail its reads.
 
 use std::any::Any;
 use std::collections::BTreeMap;
@@ -21,14 +20,14 @@ use file::Handle;
 
 const SECTOR: usize = 64;
 
-/// What happened at the end.
+/// The kind of crash, which decides what survives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum End {
-    /// The process is gone; the operating system has all it was given.
+    /// The process is killed. All its writes survive.
     Killed,
-    /// The power is gone. Nothing is left that was not synced.
+    /// The power fails, and all unsynced changes are lost.
     Bare,
-    /// The power is gone, and some of what was not synced is left, by this seed.
+    /// The power fails, and this seed selects the unsynced changes that survive.
     Torn(u64),
 }
 
@@ -42,14 +41,13 @@ struct World {
     files: Vec<File>,
     names: BTreeMap<PathBuf, usize>,
     durable_names: BTreeMap<PathBuf, usize>,
-    /// Changes of names that are not durable yet, as what they led to.
+    /// The state of `names` after each change that is not durable yet.
     name_changes: Vec<BTreeMap<PathBuf, usize>>,
     operations: u64,
-    /// The operation that fails, with all that follow.
+    /// The number of the first operation that fails. All later ones fail too.
     ends_at: Option<u64>,
-    /// For faults of reading.
     reads_fail: bool,
-    /// So many files and writes fit on the disk; none if there is room for all.
+    /// How many more new files and writes succeed before the disk is full. `None` means no limit.
     room: Option<u64>,
     cipher: Cipher,
 }
@@ -62,13 +60,13 @@ struct File {
 }
 
 impl CrashDisk {
-    /// The operation of this number, counted from 0, and all after it fail.
+    /// Restarts the count of operations at 0, and fails all from number `operation` on.
     pub(crate) fn end_at(&self, operation: u64) {
         let mut world = self.world.lock();
         (world.operations, world.ends_at) = (0, Some(operation));
     }
 
-    /// There is room for so many new files and writes, and then for none; or for all again.
+    /// Makes the disk full after `room` more new files and writes. `None` removes the limit.
     pub(crate) fn set_room(&self, room: Option<u64>) {
         self.world.lock().room = room;
     }
@@ -91,7 +89,7 @@ impl CrashDisk {
         self.world.lock().reads_fail = fail;
     }
 
-    /// The disk as the next process finds it.
+    /// Returns a copy of the disk as the next process would find it after this crash.
     pub(crate) fn after(&self, end: End) -> CrashDisk {
         let mut world = self.world.lock().clone();
         let mut random = Random(match end {
@@ -143,7 +141,7 @@ impl CrashDisk {
 impl File {
     fn tear(&mut self, random: &mut Random) {
         if self.durable.len() > self.bytes.len() && random.below(2) == 0 {
-            // It was not made shorter.
+            // The unsynced truncation is lost.
             return self.bytes = self.durable.clone();
         }
         let length =
@@ -173,7 +171,7 @@ impl World {
         }
     }
 
-    /// An operation that needs room.
+    /// Counts an operation that needs space.
     fn add(&mut self) -> io::Result<()> {
         match &mut self.room {
             Some(0) => return Err(io::ErrorKind::StorageFull.into()),

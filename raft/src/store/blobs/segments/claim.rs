@@ -1,11 +1,12 @@
-//! A claim is a small file that lists the extents which one checkpoint refers to.
+//! A claim is a small file that lists the byte ranges (*extents*) of log segments that one
+//! checkpoint refers to. It keeps `trim.rs` from freeing them.
 //!
 //! Each extent has a segment (8 bytes), an offset (4) and a length (4). A CRC-32C of them all
 //! follows. Numbers are little-endian. The name has the range of segments, so a start reads no
 //! claim, and a damaged one still protects its segments.
 //!
-//! What no claim lists is freed. So each claim has a second name beside the payload files, and a
-//! start restores either name from the other.
+//! Space that no claim lists is freed, so a lost claim would lose data. Each claim therefore has a
+//! second name beside the payload files, and startup restores either name from the other.
 
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
@@ -25,7 +26,7 @@ const BYTES_MAX: u64 = 16 << 20;
 pub(super) struct Claim {
     /// The group and the number of the payload file that has the recipes.
     pub(super) owner: [u64; 2],
-    /// Unique on this node.
+    /// A number that is unique among this node's claims.
     pub(super) number: u64,
     pub(super) first: u64,
     pub(super) last: u64,
@@ -62,7 +63,7 @@ impl Claim {
         directory.join(format!("{group}-{file}-{number}-{}-{}.claim", self.first, self.last))
     }
 
-    /// Its extents; `None` if it is unreadable or damaged.
+    /// Reads the claim's extents. Returns `None` if it is unreadable or damaged.
     pub(super) fn read(&self, disk: &dyn Disk, directory: &Path) -> Option<Vec<Extent>> {
         let file = disk.open(&self.path(directory), false).ok()?;
         let mut bytes = vec![0; file.len().ok().filter(|bytes| *bytes <= BYTES_MAX)? as usize];
@@ -81,7 +82,7 @@ impl Claim {
     }
 }
 
-/// The contents of a claim.
+/// Encodes the contents of a claim.
 pub(super) fn encode(extents: &[Extent]) -> Vec<u8> {
     let mut bytes = Vec::new();
     for extent in extents {

@@ -1,6 +1,8 @@
-//! Leaves the records of streams in the log's segments, so that they are written once.
+//! Leaves the records of streams in the log's segments, so that they are written only once.
 //!
-//! A checkpoint makes these durable, in this order:
+//! A checkpoint normally copies each block of records to a payload file. Here it writes only a
+//! *recipe*, which says how to assemble the block from byte ranges (*extents*) of log segments. The
+//! checkpoint makes these durable, in this order:
 //! 1. A hard link `segments/<number>` to each segment, and a claim on its extents (`claim.rs`).
 //! 2. A recipe for each block, in the usual payload file (`recipe.rs`).
 //! 3. The rows.
@@ -29,7 +31,7 @@ mod trim;
 
 use claim::Claim;
 
-/// See `claim.rs`. It is among the directories of the groups.
+/// The directory for the claims' second names (`claim.rs`), beside the groups' directories.
 const SECOND_NAMES: &str = "claims";
 /// An extent is kept only if the block needs this percentage of it.
 const USED_PERCENT_MIN: u64 = 75;
@@ -40,17 +42,17 @@ pub(super) struct Segments {
     directory: PathBuf,
     /// The directory with the second name of each claim.
     second_names: PathBuf,
-    /// The store owns it. Payload handles must not keep the log open.
+    /// The reference is weak, because payload handles must not keep the log open.
     wal: Weak<Wal>,
-    /// Locked from the look into the log until the claim is listed. So a segment that the log has
-    /// freed gets no further claim.
+    /// The lock is held from the lookup in the log until the claim is listed. So a segment that the
+    /// log has freed gets no further claim.
     state: Mutex<State>,
 }
 
 #[derive(Default)]
 struct State {
-    /// All links, and whether this process made them. An older one gets no new claims: it may not
-    /// be durable, or a copy of the data directory may have made it a separate file.
+    /// All linked segments, and whether this process linked each. An older link gets no new claims.
+    /// It may not be durable, or a copy of the data directory may have made it a separate file.
     links: BTreeMap<u64, bool>,
     claims: BTreeSet<Claim>,
     /// The claims of removed payload files. Each lasts while its file still has a handle.
@@ -140,7 +142,7 @@ impl BlobIndex {
 }
 
 impl Claimed<'_> {
-    /// As [`ChunkWriter::add`], but writes a recipe if `file` has claimed parts of the block.
+    /// Like [`ChunkWriter::add`], but writes a recipe if `file` has claimed parts of the block.
     pub(super) fn add(
         &self,
         chunk: &mut ChunkWriter,
@@ -233,7 +235,7 @@ impl Segments {
         file.write_all_at(&claim::encode(extents), 0)?;
         file.sync_data()?;
         self.disk.sync_dir(&self.directory)?;
-        // It needs no sync, because the next start restores it.
+        // The second name needs no sync, because the next start restores it.
         self.disk.link(&claim.path(&self.directory), &claim.path(&self.second_names))
     }
 
@@ -274,7 +276,7 @@ impl Segments {
     }
 }
 
-/// The extent that has the pieces of an origin, if it is worth keeping.
+/// Returns the extent of the log entry that a block's bytes came from, if it is worth keeping.
 fn locate(wal: &Wal, group: GroupId, origin: &Origin) -> Option<Extent> {
     let span = origin.span();
     let bytes = span.end - span.start;

@@ -1,5 +1,7 @@
-//! A recipe stands for a block's record in a payload file. It lists literal bytes, and pieces of
-//! log segments.
+//! A recipe replaces a block's record in a payload file, so that the data is not written twice.
+//!
+//! The block's bytes are already in the write-ahead log. The recipe lists those pieces of log
+//! segments, and the literal bytes between them. A read assembles the original record.
 //!
 //! ```text
 //! recipe   length u32, CRC-32C u32, extents, 0, literal

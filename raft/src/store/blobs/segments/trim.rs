@@ -1,8 +1,9 @@
-//! Frees the space of linked segments that the log no longer needs.
+//! Frees the space of linked log segments once the log itself no longer needs them.
 //!
-//! A segment without claims is removed. In any other, holes are punched between the claimed
-//! extents. That moves no data and needs no open replica, so it also works on a full disk and for
-//! parked groups.
+//! The store keeps a segment by a hard link, and *claims* list the byte ranges that checkpoints
+//! still use. A segment without claims is removed. In any other, holes are punched between the
+//! claimed ranges. That moves no data and needs no open replica, so it also works on a full disk
+//! and for parked groups.
 
 use std::io::{self, ErrorKind};
 use std::ops::Range;
@@ -14,7 +15,7 @@ use crate::env::DiskFile;
 
 /// A block of the file system. Holes consist of whole blocks.
 pub(super) const BLOCK_BYTES: u64 = 4 << 10;
-/// Holes are punched when they free this share of a segment's space.
+/// Holes are punched when they free at least one part in this many of a segment's space.
 const DEAD_SHARE: u64 = 8;
 /// A round ends after about this many disk calls.
 const CALLS_MAX: usize = 1_024;
@@ -129,7 +130,7 @@ impl Segments {
         let (length, allocated) = (file.len()?, file.allocated_bytes()?);
         let holes = holes(used, length);
         let needed = length - holes.iter().map(|hole| hole.end - hole.start).sum::<u64>();
-        // A hole would also appear under any other name of the file.
+        // Skip a file that has another name, because the holes would appear there too.
         if file.links()? > 1 || allocated.saturating_sub(needed) < allocated / DEAD_SHARE {
             return Ok(0);
         }
