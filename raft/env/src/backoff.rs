@@ -17,12 +17,12 @@ impl Backoff {
         Backoff { first, max }
     }
 
-    /// The pause after a failure that has `earlier` failures in a row before it.
+    /// Returns the pause after a failure that follows `earlier` consecutive failures.
     pub fn pause(self, earlier: u32) -> Duration {
         self.clamp(self.first.saturating_mul(2_u32.saturating_pow(earlier)))
     }
 
-    /// The pause that follows `pause`. The first one follows zero.
+    /// Returns the pause that follows `pause`. Pass zero to get the first one.
     pub fn next(self, pause: Duration) -> Duration {
         self.clamp(pause.saturating_mul(2))
     }

@@ -1,4 +1,7 @@
-//! The identity of an incoming connection.
+//! The identity of the client on an incoming connection, as mutual TLS has established it.
+//!
+//! The peer and admin services ask it whether a call is permitted. They need not know whether the
+//! cluster uses TLS, because without TLS every caller is unrestricted.
 
 use std::sync::Arc;
 

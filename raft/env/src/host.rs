@@ -1,4 +1,7 @@
 //! Resource usage of the process and its disk, for metrics and admission control.
+//!
+//! The figures are behind a trait, because real ones would make the simulation non-deterministic.
+//! `real/host.rs` reads them on Linux.
 
 use std::path::Path;
 use std::time::Duration;
@@ -9,7 +12,7 @@ use crate::histogram::HistogramSnapshot;
 pub trait Host: Send + Sync {
     /// The resource usage of this process.
     fn process(&self) -> Option<ProcessUsage>;
-    /// The file system that a path is on.
+    /// The capacity of the file system that `path` is on.
     fn space(&self, path: &Path) -> Option<Space>;
     /// The memory limit in bytes: the lower of the control group's and the machine's.
     fn memory_limit(&self) -> Option<u64>;
@@ -45,7 +48,7 @@ pub struct ProcessUsage {
     pub descriptors: u64,
     /// The limit on open descriptors, if any.
     pub descriptors_max: Option<u64>,
-    /// Threads.
+    /// The number of the process's threads.
     pub threads: u64,
     /// The start time, since the Unix epoch.
     pub started: Duration,

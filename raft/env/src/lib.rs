@@ -1,8 +1,9 @@
 //! The interfaces to the outside world: clock, randomness, disk and network.
 //!
-//! Production uses [`real`], and the simulation uses turmoil. A node never calls `SystemTime::now`,
-//! a random generator, `std::fs` or `tokio::net` directly. Timers may use `tokio::time`, which the
-//! simulation controls.
+//! They are traits so that the simulation can run the production code deterministically, and inject
+//! faults. Production uses [`real`], and the simulation uses turmoil. A node never calls
+//! `SystemTime::now`, a random generator, `std::fs` or `tokio::net` directly. Timers may use
+//! `tokio::time`, which the simulation controls.
 //!
 //! [`Backoff`] and [`RateLimiter`] are here so that every crate paces itself on that clock.
 
@@ -51,11 +52,11 @@ pub struct Env {
     pub uptime: Arc<dyn Uptime>,
     /// Randomness for identifiers and jitter; never secrets.
     pub random: Arc<dyn Random>,
-    /// Files.
+    /// The node's file system.
     pub disk: Arc<dyn Disk>,
     /// Encrypts what goes into files. It has no key until a node has unlocked its data directory.
     pub cipher: Cipher,
-    /// Connections.
+    /// Outgoing connections and listening sockets.
     pub net: Arc<dyn Net>,
     /// Runs the blocking loops of the WAL and the checkpoint store.
     pub workers: Arc<dyn Workers>,
@@ -63,7 +64,7 @@ pub struct Env {
     pub io: Io,
     /// Resource usage of the process and its disk.
     pub host: Arc<dyn Host>,
-    /// The highest level that the node knows. Tests raise it to act as the next release.
+    /// The highest feature level that the node supports. Tests raise it to act as the next release.
     pub level: Level,
     /// Observes the replicas in tests; `None` in production.
     pub probe: Option<Arc<dyn Probe>>,
@@ -120,7 +121,7 @@ pub trait Disk: Send + Sync {
     /// Removes a file. Open handles still read it. Unless the disk is nearly full, the space of a
     /// large file may come back a little later.
     fn remove_file(&self, path: &Path) -> std::io::Result<()>;
-    /// Removes a directory with all that is in it.
+    /// Removes a directory and all its contents.
     fn remove_dir_all(&self, path: &Path) -> std::io::Result<()>;
     /// Makes creations, renames and removals in this directory durable.
     fn sync_dir(&self, path: &Path) -> std::io::Result<()>;
@@ -148,7 +149,7 @@ pub trait Net: Send + Sync {
         Box::pin(std::future::ready(Err(std::io::ErrorKind::Unsupported.into())))
     }
 
-    /// Listens.
+    /// Listens at `host:port`. Port 0 selects a free port.
     fn bind<'a>(&'a self, address: &'a str) -> BoxFuture<'a, std::io::Result<Box<dyn Listener>>>;
 
     /// Connects to a listener of another node.
@@ -181,8 +182,8 @@ pub trait Listener: Send + Sync {
     fn local_address(&self) -> std::io::Result<String>;
 }
 
-/// Runs the two blocking loops of a node. In production each is a thread of its own; in
-/// simulation each is a task on the simulated host, because turmoil's world is bound to its thread.
+/// Runs a node's blocking loops, such as the log's writer. In production each has its own thread.
+/// In simulation each is a task, because turmoil's state is bound to one thread.
 pub trait Workers: Send + Sync {
     /// Runs `step` after each [`Waker::wake`], until the waker and its clones are dropped.
     fn run(&self, name: &str, step: Box<dyn FnMut() + Send>) -> Waker;

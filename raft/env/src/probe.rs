@@ -39,14 +39,14 @@ pub trait Probe: Send + Sync {
     /// Everything after `last` was truncated; the whole log if it is `None`.
     fn truncated(&self, group: GroupId, last: Option<LogIndex>);
 
-    /// The log has told Raft that everything up to `last` is durable.
+    /// The log has reported to Raft that everything up to `last` is durable.
     fn durable(&self, group: GroupId, last: LogIndex);
 
     /// The group was deleted, and this replica's log, vote and state are removed.
     fn forgotten(&self, group: GroupId);
 
-    /// The group left this node, and this replica's log, vote and state are removed. Also before a
-    /// replica opens whose log is in doubt.
+    /// The group left this node, and this replica's log, vote and state are removed. This is also
+    /// called before a replica opens whose log may have lost its end.
     fn left(&self, group: GroupId);
 
     /// The node's log was found damaged or in doubt at its start.
@@ -55,8 +55,8 @@ pub trait Probe: Send + Sync {
     /// A replica opened with this state.
     fn opened(&self, group: GroupId, kept: RecoveredState);
 
-    /// An entry was applied. `digest` computes a checksum of the state after it, and takes as long
-    /// as the state is large.
+    /// An entry was applied. `digest` computes a checksum of the resulting state, in time
+    /// proportional to the state's size.
     fn applied(&self, group: GroupId, entry: EntryMark, digest: &dyn Fn() -> u64);
 
     /// A snapshot of the first `applied` entries replaced the state.

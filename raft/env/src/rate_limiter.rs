@@ -8,10 +8,10 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-/// Longer spans are cut to this, because clients choose some of them and an `Instant` can overflow.
+/// Longer spans are capped at this, because clients choose some and an `Instant` can overflow.
 const SPAN_MAX: Duration = Duration::from_secs(365 * 24 * 60 * 60);
 
-/// Remembers until when past work uses up the rate. An idle limiter saves nothing up.
+/// Tracks the time until which past work uses up the rate. An idle limiter earns no credit.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct RateLimiter {
     free_at: Option<Instant>,

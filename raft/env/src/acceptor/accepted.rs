@@ -1,4 +1,8 @@
 //! An accepted connection, with its TLS handshake and its preface timeout.
+//!
+//! A port has a limited number of connection slots, and a silent client must not hold one forever.
+//! So the handshake and the *preface*, the first bytes that the protocol requires, have a timeout.
+//! Both also end early when a new connection needs the slot.
 
 use std::future::poll_fn;
 use std::io::{self, ErrorKind};
@@ -60,7 +64,7 @@ impl Accepted {
         self.crowd.clone()
     }
 
-    /// Counts the connection's memory.
+    /// The accounting of this connection's memory.
     pub fn connection(&self) -> &Connection {
         &self.connection
     }
@@ -153,7 +157,7 @@ impl Accepted {
     pub fn expect_preface(mut self, bytes: usize, limit: Duration) -> Accepted {
         let crowd = self.eviction_signal();
         let overdue = async move {
-            // An error means that the time is up.
+            // The timeout and an eviction both end the wait.
             let _ = tokio::time::timeout(limit, crowd.evicted()).await;
         };
         self.preface = Some(Preface { bytes, overdue: overdue.boxed() });

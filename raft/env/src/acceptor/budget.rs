@@ -1,9 +1,10 @@
-//! The memory that the clients of one port may take: connections, streams, heads, bodies and
-//! unwritten replies.
+//! Bounds the memory that the clients of one port may take, so that no client can exhaust the node.
 //!
-//! Callers that are not verified yet share two [lobbies](super::lobby): one for strangers, and one
-//! for those that name a real access key. Key ids are not secret, so the second is bounded too.
-//! Accounts share the rest, and one that holds much must leave room for the others.
+//! Connections, streams, request heads, bodies and unwritten replies each hold a *share* of the
+//! budget. Callers that are not verified yet use one of two [pools](super::unverified). One is for
+//! anonymous callers, and one for *claimants*, who name a real access key but have not proved that
+//! they own it. Key ids are not secret, so that pool is bounded too. Accounts share the rest, and
+//! one that holds much must leave room for the others.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -15,7 +16,8 @@ use tokio::sync::Notify;
 
 use super::lobby::{Lobby, Ticket};
 
-/// A larger share must leave more of the budget free, and is evicted first.
+/// The limit of a small share. A larger one must leave more of the budget free, and is evicted
+/// first.
 pub(super) const SMALL_BYTES: usize = 64 << 10;
 /// The largest read buffer that a server may keep for a connection.
 pub const BUFFER_BYTES_MAX: usize = 128 << 10;
@@ -39,7 +41,7 @@ pub struct Budget {
     pub(super) connections_max: usize,
     pub(super) strangers: Lobby,
     pub(super) claimants: Lobby,
-    /// The sums over all accounts.
+    /// The bytes that all accounts hold together. `connections` is the same sum for connections.
     bytes: AtomicUsize,
     connections: AtomicUsize,
     accounts: Mutex<BTreeMap<String, Weak<Account>>>,
@@ -102,7 +104,8 @@ impl Budget {
         })
     }
 
-    /// What accounts can still take. The strangers' lobby is reserved, so that others can connect.
+    /// The bytes that accounts can still take. The anonymous pool is reserved, so that new clients
+    /// can connect.
     fn free_bytes(&self) -> usize {
         let taken = self.bytes.load(Ordering::Relaxed) + self.claimants.bytes();
         (self.bytes_max - self.strangers.bytes_max).saturating_sub(taken)
@@ -110,13 +113,14 @@ impl Budget {
 }
 
 impl Account {
-    /// Whether the account may take `more` bytes. If not, it gives up an idle connection.
+    /// Whether the account may take `more` bytes. If not, one of its idle connections is asked to
+    /// close.
     fn has_room(&self, more: usize, factor: usize) -> bool {
         let free = self.budget.free_bytes().saturating_sub(more);
         self.is_within(self.bytes.load(Ordering::Relaxed) + more, free * factor)
     }
 
-    /// Likewise for another connection.
+    /// Whether the account may open another connection. If not, an idle one is asked to close.
     pub(super) fn may_connect(&self) -> bool {
         let taken = self.budget.connections.load(Ordering::Relaxed);
         let free = self.budget.connections_max.saturating_sub(taken);
@@ -167,7 +171,7 @@ impl Share {
         self.make_room(bytes) && self.resize(to, factor(to))
     }
 
-    /// Like [`Share::grow`], but a share in a lobby waits for evictions. It has no timeout.
+    /// Like [`MemoryShare::grow`], but an unverified share waits for evictions. It has no timeout.
     pub async fn grow_soon(&mut self, bytes: usize) -> bool {
         while !self.grow(bytes) {
             if self.lobby().is_none() || !self.make_room(bytes) {

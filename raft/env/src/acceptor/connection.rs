@@ -1,4 +1,8 @@
-//! A connection's share of its port's [`Budget`], from its first byte to its last reply.
+//! Counts one connection's memory towards its port's [`PortBudget`], from first byte to last reply.
+//!
+//! A connection starts in the pool of anonymous callers. It moves to the claimants' pool when a
+//! request names a real access key, and to an account once the request is verified. If its reads no
+//! longer fit into the budget, the connection is closed.
 
 use std::io;
 use std::net::{IpAddr, Ipv6Addr};
@@ -16,16 +20,16 @@ use super::budget::{
 use super::lobby::Source;
 use crate::Stream;
 
-/// The task, the state of TLS and of HTTP, and one request in progress.
+/// The fixed charge for the task, the state of TLS and of HTTP, and one request in progress.
 const BASE_BYTES: usize = 32 << 10;
-/// HTTP/2 holds this much of bodies that nobody has read yet.
+/// HTTP/2 buffers up to this much of unread bodies.
 const WINDOW_BYTES: usize = 1 << 20;
 /// An unverified connection reads this much in one turn of its task. HTTP/2 decodes all heads that
 /// it can read before any is counted, and a head can take a hundred times its size.
 const TURN_BYTES: usize = 4 << 10;
 /// A reply of this size, such as an error, is part of its request's own charge.
 const ERROR_BYTES: usize = 2 << 10;
-/// A reply up to this size may acknowledge a write, so no throttling error may take its place.
+/// A reply up to this size may acknowledge a write, so a throttling error must not replace it.
 const ACKNOWLEDGEMENT_BYTES: usize = 256 << 10;
 
 /// Counts the memory of one connection. Clones share it.
@@ -44,7 +48,7 @@ struct State {
     share: Share,
     /// The bytes read since the last request ended.
     read_bytes: usize,
-    /// The highest value of that, because buffers do not shrink.
+    /// The highest value of `read_bytes` so far, because buffers do not shrink.
     buffer_bytes: usize,
     charged_bytes: usize,
     /// Whether the next bytes can only be a body.
@@ -58,7 +62,8 @@ pub struct Charge {
 }
 
 impl Connection {
-    /// A stranger's connection, if the lobby has room. Its share covers a small first request.
+    /// Opens an anonymous connection, if that pool has room. Its share covers a small first
+    /// request.
     pub(super) fn open(budget: &Arc<Budget>, address: Option<IpAddr>) -> Option<Connection> {
         let source = address.map(|address| match address {
             IpAddr::V4(_) => address,
@@ -73,7 +78,7 @@ impl Connection {
         })
     }
 
-    /// Is cancelled when the connection must be closed at once.
+    /// The token that is cancelled when the connection must close at once.
     pub fn eviction(&self) -> &CancellationToken {
         &self.0.evicted
     }
@@ -92,12 +97,12 @@ impl Connection {
         self.0.state.lock().share.lobby().is_none()
     }
 
-    /// Stops counting the connection. That is for nodes and operators.
+    /// Stops counting the connection. Nodes and operators are exempt from the budget.
     pub(super) fn exempt(&self) {
         self.0.state.lock().replace(Share::default());
     }
 
-    /// An empty share that is paid like the connection itself.
+    /// Returns an empty share in the same pool or account as the connection.
     pub fn share(&self) -> Share {
         match &self.0.state.lock().share.payer {
             Payer::Nobody => Share::default(),
@@ -159,7 +164,7 @@ impl Connection {
         bytes <= ERROR_BYTES
     }
 
-    /// Counts a reply, if there is room. If a small one has none, the connection is evicted.
+    /// Counts a reply, if there is room. If a small reply does not fit, the connection is evicted.
     pub fn charge_reply(&self, bytes: usize) -> Option<Charge> {
         if bytes > ACKNOWLEDGEMENT_BYTES {
             return self.charge_within(bytes, factor(bytes));
@@ -181,7 +186,7 @@ impl Connection {
         Some(Charge { connection: self.clone(), bytes })
     }
 
-    /// Notes that no head comes before [`Connection::end_request`], as in HTTP/1.
+    /// Records that only a body follows until [`ConnectionMeter::end_request`], as in HTTP/1.
     pub fn begin_body(&self) {
         self.0.state.lock().is_in_body = true;
     }
@@ -223,7 +228,8 @@ impl State {
         BASE_BYTES + self.buffer_bytes.min(BUFFER_BYTES_MAX) + self.charged_bytes
     }
 
-    /// Gives the share its proper size. In a lobby it never shrinks: the tables of HTTP/2 do not.
+    /// Resizes the share to the current use. An unverified share never shrinks, because HTTP/2's
+    /// tables do not.
     fn settle(&mut self, factor: usize) -> bool {
         let bytes = match self.share.lobby() {
             None => self.verified_bytes(),
@@ -256,8 +262,8 @@ impl Drop for Charge {
     }
 }
 
-/// A socket whose reads count towards its connection. It breaks if they do not fit, and takes
-/// no writes after an eviction.
+/// A socket whose reads count towards its connection. A read that does not fit evicts the
+/// connection, and writes fail after an eviction.
 pub(super) struct Metered {
     stream: Box<dyn Stream>,
     connection: Connection,

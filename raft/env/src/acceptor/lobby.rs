@@ -1,7 +1,8 @@
-//! The memory of callers that have not proved who they are.
+//! A bounded pool of memory for callers that have not proved who they are.
 //!
-//! Rejecting newcomers would let a flood lock everyone out, because each client starts here. So a
-//! lobby that fills up evicts connections, from the address that holds the most.
+//! Every client starts in such a pool, so rejecting new ones would let a flood lock everyone out. A
+//! pool that fills up therefore evicts connections, from the address that holds the most. Each
+//! holder of memory has a *share* (`budget.rs`). Large shares go first, and then the oldest.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
@@ -16,7 +17,8 @@ use super::budget::SMALL_BYTES;
 
 /// A small share is not evicted before it has this age. New connections wait meanwhile.
 const GRACE: Duration = Duration::from_millis(250);
-/// A large share gives way to a large body at this age. Until then the newer body is throttled.
+/// A large share may be evicted for another large body at this age. Until then the newer body is
+/// throttled.
 const BODY_GRACE: Duration = Duration::from_secs(1);
 
 /// A client's address. An IPv6 host usually has a whole /64, so only that prefix counts.
@@ -24,12 +26,12 @@ pub(super) type Source = Option<IpAddr>;
 
 pub(super) struct Lobby {
     pub(super) bytes_max: usize,
-    /// Includes evicted shares, until they are dropped.
+    /// The bytes of all shares, including evicted ones that are not dropped yet.
     bytes: AtomicUsize,
     staying: Mutex<Staying>,
 }
 
-/// A share's place in a lobby.
+/// Identifies a share within its pool.
 pub(super) struct Ticket {
     source: Source,
     number: u64,
@@ -80,7 +82,7 @@ impl Lobby {
     }
 
     /// Changes the size of a share. Returns whether that fits. Evictions keep an eighth of the
-    /// lobby free, because their memory returns a moment later.
+    /// pool free, because their memory returns a moment later.
     pub(super) fn resize(&self, ticket: &Ticket, from: usize, to: usize) -> bool {
         let mut staying = self.staying.lock();
         let total = self.bytes() - from + to;
@@ -96,7 +98,8 @@ impl Lobby {
         fits
     }
 
-    /// The bound on large bodies. It leaves room for connections, so that those evict nothing.
+    /// The bound on large bodies. It leaves room for new connections, so that they cause no
+    /// evictions.
     pub(super) fn bodies_bytes_max(&self) -> usize {
         self.bytes_max / 4 * 3
     }
@@ -115,7 +118,7 @@ impl Lobby {
         true
     }
 
-    /// Evicts a share, unless it is too young. Returns whether the lobby has any.
+    /// Evicts a share, unless it is too young. Returns whether the pool holds any memory.
     pub(super) fn evict(&self) -> bool {
         self.staying.lock().evict();
         self.bytes() > 0

@@ -1,8 +1,9 @@
-//! Accepts connections on any port, up to a limit. A failed `accept` is retried.
+//! Accepts a port's connections within limits on their number and memory, so that clients cannot
+//! exhaust the node. A failed `accept` is retried.
 //!
-//! Each connection counts in the port's [`Budget`] from its first byte. At the limit of
-//! connections, an unverified one is closed to admit a new one. Failing that, the one that has been
-//! idle longest is asked to close, with the [`EvictionSignal`].
+//! Each connection counts towards the port's [`PortBudget`] from its first byte. At the connection
+//! limit, an unverified connection is closed to admit a new one. If there is none, the
+//! [`EvictionSignal`] asks the longest idle connection to close.
 
 use std::io::{self, ErrorKind};
 use std::net::SocketAddr;

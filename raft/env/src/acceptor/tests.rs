@@ -1,3 +1,8 @@
+//! Tests that a port's limits on connections and memory hold, and that they hit the right client.
+//!
+//! The tests use in-memory streams, and mostly a paused clock. A flood from one address, a slow
+//! body or a greedy account must be evicted or throttled, while other clients can still connect.
+
 use std::collections::VecDeque;
 
 use futures::FutureExt;
@@ -7,7 +12,7 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt, DuplexStream};
 use super::*;
 use crate::BoxFuture;
 
-/// Gives what is in it, in order, and then nothing any more.
+/// A listener that returns scripted results in order, and then waits forever.
 struct Scripted(Mutex<VecDeque<io::Result<Box<dyn Stream>>>>);
 
 impl Listener for Scripted {
@@ -57,7 +62,7 @@ async fn the_one_that_was_idle_for_longest_leaves() {
     first.connection().exempt();
     second.connection().exempt();
     let (crowd_of_first, crowd_of_second) = (first.eviction_signal(), second.eviction_signal());
-    // The second one fell silent first.
+    // The second connection becomes idle first.
     let mut second_leaves = Box::pin(crowd_of_second.evicted());
     assert!(futures::poll!(&mut second_leaves).is_pending());
     let mut first_leaves = Box::pin(crowd_of_first.evicted());
@@ -84,7 +89,7 @@ async fn who_does_not_greet_is_cut_off() {
     greeted.read_exact(&mut heard).await.unwrap();
     let error = waiting.read_exact(&mut heard).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::TimedOut);
-    // Silence after a greeting is no fault.
+    // A client may stay silent once it has sent its preface.
     let more = tokio::time::timeout(2 * limit, greeted.read_u8()).await;
     assert!(more.is_err(), "{more:?}");
 }
@@ -105,7 +110,7 @@ async fn the_first_byte_is_read_again() {
     assert_eq!(accepted.first_byte().await.unwrap(), None);
 }
 
-/// The smallest budget: 16 MiB for strangers, and 48 MiB for the others.
+/// Returns the smallest budget: 16 MiB for anonymous callers, and 48 MiB for the others.
 fn smallest() -> Arc<Budget> {
     Budget::new(20_000, Some(0))
 }

@@ -13,12 +13,12 @@ use crate::DiskFile;
 /// A block on disk. Larger ones would waste more on padding and on reads of small messages.
 const STORED_BYTES: usize = 1024;
 const PLAIN_BYTES: usize = STORED_BYTES - OVERHEAD_BYTES;
-/// Blocks for each call to the disk. The buffer stays in the processor's cache.
+/// The most blocks in one disk call, so that the buffer stays in the processor's cache.
 const BLOCKS_PER_CALL: usize = 256;
 
 impl Cipher {
-    /// Wraps a payload file. `id` tells it from the node's other files. Writes must start at
-    /// multiples of [`Cipher::write_alignment`].
+    /// Wraps a payload file, so that its contents are encrypted. `id` must be unique among the
+    /// node's files. Writes must start at multiples of [`Cipher::write_alignment`].
     pub fn payload_file(&self, file: Arc<dyn DiskFile>, id: [u64; 2]) -> Arc<dyn DiskFile> {
         if !self.is_enabled() {
             return file;
@@ -87,7 +87,7 @@ impl DiskFile for BlockFile {
         self.file.sync_data()
     }
 
-    /// Only for truncation: blocks that were never written cannot be read.
+    /// Supports only truncation, because blocks that were never written cannot be decrypted.
     fn allocate(&self, len: u64) -> io::Result<()> {
         self.file.allocate(position(block_at(len)?))
     }

@@ -1,4 +1,8 @@
 //! The operator's master keys, which wrap the data key of a directory.
+//!
+//! Data is encrypted with the data key, and the disk holds that key only in wrapped form. Rotating
+//! a master key therefore rewraps one key and rewrites no data. During a rotation, the key file
+//! lists the new key first and the old ones after it.
 
 use std::fmt;
 use std::io::{self, Read};
@@ -29,7 +33,7 @@ pub struct MasterKeys {
 pub struct WrappedKey {
     /// The first 16 hexadecimal digits of the master key's SHA-256.
     pub master_key_id: String,
-    /// In base64.
+    /// The encrypted data key, in base64.
     ciphertext: String,
 }
 

@@ -94,7 +94,8 @@ impl Cipher {
         })))
     }
 
-    /// A cipher for data that nodes share. `random` provides the salts, which are not secret.
+    /// Creates a cipher for data that nodes share. `random` provides the salts, which are not
+    /// secret.
     pub fn of_key(key: Option<[u8; KEY_BYTES]>, random: Arc<dyn Random>) -> Cipher {
         key.map(|key| Cipher::new(&key, random)).unwrap_or_default()
     }

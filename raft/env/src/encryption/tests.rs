@@ -1,3 +1,9 @@
+//! Tests the guarantees of encryption at rest.
+//!
+//! A record decrypts only with its own key and context, and no nonce repeats after a restart. Key
+//! files are parsed strictly, and a bad block of a payload file affects only the reads that touch
+//! it.
+
 use std::collections::BTreeSet;
 
 use super::*;
@@ -89,7 +95,7 @@ fn a_ranged_read_needs_only_its_own_blocks() {
     for (start, end) in [(0, 600_000), (5, 5), (991, 993), (992, 1_984), (1_000, 599_999)] {
         read(start, end).unwrap();
     }
-    // A valid block in the wrong place.
+    // Copy a valid block to another offset, where it must not decrypt.
     let mut first = [0; 1024];
     raw.read_exact_at(&mut first, 0).unwrap();
     raw.write_all_at(&first, 1024).unwrap();

@@ -52,7 +52,7 @@ pub struct ReadStats {
 }
 
 impl Io {
-    /// Wraps a pool.
+    /// Limits `pool` to [`READS_MAX`] jobs at a time.
     pub fn new(pool: impl Blocking + 'static) -> Io {
         Io(Arc::new(Shared {
             pool: Box::new(pool),
@@ -65,7 +65,7 @@ impl Io {
     /// Runs a blocking read.
     ///
     /// # Errors
-    /// If it cannot be run, or panics. Its own error is part of its result.
+    /// If no thread can run `read`, or if it panics. An error that `read` returns is part of `T`.
     pub async fn run<T: Send + 'static>(
         &self,
         read: impl FnOnce() -> T + Send + 'static,
@@ -119,7 +119,7 @@ impl Io {
     }
 }
 
-/// Counts a caller as long as it lives.
+/// A guard that counts a caller as waiting until it is dropped.
 struct Waiting<'a>(&'a Shared);
 
 impl Waiting<'_> {

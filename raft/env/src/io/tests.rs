@@ -1,3 +1,8 @@
+//! Tests the pool for blocking reads, on real threads.
+//!
+//! A blocked read must stop neither the runtime nor other reads. A cancelled or panicking read must
+//! return its slot, because leaked slots would eventually block all reads of the node.
+
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::time::Duration;
 
@@ -10,7 +15,7 @@ use crate::real::ThreadReaders;
 /// A failed test ends instead of waiting forever.
 const TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Makes reads that tell when they have begun, and last until they are let go on.
+/// Creates reads that signal their start, and then block until the test releases them.
 struct Slow {
     begun: (Sender<()>, Receiver<()>),
     release: Sender<()>,
@@ -42,7 +47,7 @@ async fn in_time<T>(future: impl Future<Output = T>) -> T {
     tokio::time::timeout(TIMEOUT, future).await.unwrap()
 }
 
-/// Until every task had its turn on the only thread of a test's runtime.
+/// Yields until every task has had its turn on the test's only runtime thread.
 async fn settle() {
     for _ in 0..2 * READS_MAX {
         tokio::task::yield_now().await;
@@ -56,7 +61,7 @@ async fn reads_are_answered_while_others_block() {
     let reading = tokio::spawn(async move { reader.run(read).await });
     settle().await;
     slow.await_begun(1);
-    // The runtime's only thread is not the one that stands still.
+    // The blocked read does not hold the runtime's only thread.
     let read = in_time(io.run(|| 7)).await;
     assert_eq!(read.unwrap(), 7);
     assert_eq!((io.stats().waiting, io.free()), (1, READS_MAX - 1));
@@ -78,7 +83,7 @@ async fn callers_beyond_the_bound_wait_and_those_who_leave_give_their_place_back
     settle().await;
     slow.await_begun(4);
     assert_eq!((io.stats().waiting, io.free()), (READS_MAX + 8, 0));
-    // Some that are under way, some in the pool's queue, some that have no place yet.
+    // Cancel two running reads, two queued ones, and two that have no slot yet.
     let gone = [0, 1, 10, 20, READS_MAX + 2, READS_MAX + 3];
     for reader in gone.iter().rev().map(|gone| readers.swap_remove(*gone)) {
         reader.abort();
@@ -91,7 +96,7 @@ async fn callers_beyond_the_bound_wait_and_those_who_leave_give_their_place_back
     for outcome in in_time(join_all(readers)).await {
         outcome.unwrap().unwrap();
     }
-    // Those that had begun ended by themselves; the others were never read.
+    // The two cancelled reads that were running have finished. The other four never ran.
     let all = in_time(io.0.slots.acquire_many(READS_MAX as u32)).await;
     assert!(all.is_ok());
     assert_eq!(io.stats().waiting, 0);
@@ -106,12 +111,12 @@ async fn a_read_that_panics_is_an_error_and_takes_no_thread_along() {
         assert!(outcome.unwrap_err().to_string().contains("panicked"));
     }
     assert_eq!(in_time(io.run(|| 7)).await.unwrap(), 7);
-    // A reader gives its place back just after its answer.
+    // Every slot is free again, including those of the reads that panicked.
     let all = in_time(io.0.slots.acquire_many(READS_MAX as u32)).await;
     assert!(all.is_ok());
 }
 
-/// Says that the thread it lives on has ended.
+/// Sends a signal when its thread ends.
 struct OnThreadEnd(Sender<()>);
 
 impl Drop for OnThreadEnd {

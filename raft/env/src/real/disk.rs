@@ -1,4 +1,4 @@
-//! Files through `std::fs`, with positional reads and writes.
+//! The production implementation of the `Disk` trait: `std::fs` with positional reads and writes.
 //!
 //! A call waits while no file descriptor is free. So callers never mistake that shortage for a
 //! failed disk or a corrupt file.
@@ -21,7 +21,7 @@ use crate::{Disk, DiskFile};
 
 /// The pause between attempts to get a descriptor.
 const DESCRIPTOR_PAUSE: Duration = Duration::from_millis(20);
-/// Attempts for each line in the log: one in ten seconds.
+/// One in this many attempts is logged: one every ten seconds.
 const ATTEMPTS_PER_LINE: u64 = 500;
 
 /// The file system of the operating system.
@@ -31,7 +31,8 @@ impl Disk for StdDisk {
     fn open(&self, path: &Path, create: bool) -> io::Result<Arc<dyn DiskFile>> {
         let file = open_read_write(path, create)?;
         let inode = Inode::of(&file.metadata()?);
-        // A removal just now did not know of this reader, and may be freeing the file.
+        // Check that the file still exists. A concurrent removal may have missed this reader, and
+        // be freeing the file.
         std::fs::metadata(path)?;
         Ok(Arc::new(StdFile { file, _inode: inode }))
     }
@@ -72,7 +73,7 @@ impl Disk for StdDisk {
         };
         let inode = Inode::of(&file.metadata()?);
         std::fs::remove_file(path)?;
-        // It may have got another name meanwhile.
+        // The file may have been hard-linked meanwhile, and must then stay whole.
         if file.metadata().is_ok_and(|file| file.nlink() == 0) {
             inode.free_when_unused(file);
         }
@@ -153,7 +154,7 @@ impl DiskFile for StdFile {
         self.file.set_len(len)?;
         match rustix::fs::fallocate(&self.file, FallocateFlags::empty(), 0, len) {
             Ok(()) => Ok(()),
-            // Some file systems cannot reserve; a sparse file is then the best there is.
+            // Some file systems cannot reserve space, so the file stays sparse.
             Err(Errno::OPNOTSUPP | Errno::NOSYS) => Ok(()),
             Err(error) => Err(error.into()),
         }
@@ -176,7 +177,7 @@ impl DiskFile for StdFile {
         let Some(length) = NonZeroU64::new(range.end.saturating_sub(range.start)) else {
             return;
         };
-        // It is only advice.
+        // The call is only advice, so its failure is harmless.
         let _ = rustix::fs::fadvise(&self.file, range.start, Some(length), Advice::DontNeed);
     }
 

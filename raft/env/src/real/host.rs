@@ -1,4 +1,7 @@
-//! Reads `/proc` and `statvfs` on Linux. Other systems report little of this.
+//! Measures the process's memory, processor time and disk space, for metrics and admission control.
+//!
+//! It reads `/proc` and `statvfs` on Linux, and other systems report little of this. The memory
+//! limit takes control groups into account, so that a node in a container sees its real limit.
 
 use std::fs;
 use std::os::unix::fs::MetadataExt;
@@ -11,7 +14,7 @@ use rustix::process::{Resource, getrlimit};
 use super::Watchdog;
 use crate::{Host, ProcessUsage, Space, StallStats};
 
-/// Blocks that `st_blocks` counts, whatever the file system's own are.
+/// The unit of `st_blocks`, which is independent of the file system's block size.
 const BLOCK_BYTES: u64 = 512;
 /// Clock ticks in a second, as `/proc` counts them: the kernel's `USER_HZ`, which is 100 wherever
 /// Rust runs on Linux.
@@ -86,8 +89,8 @@ fn memory_total(text: &str) -> Option<u64> {
     Some(kib * 1024)
 }
 
-/// The files that may limit this process's memory, from `/proc/self/cgroup`: those of the groups
-/// above it count, too.
+/// Lists the files that may limit this process's memory, given `/proc/self/cgroup`. The limits of
+/// parent groups apply too.
 fn limit_files(text: &str) -> Vec<String> {
     let mut files = vec!["/sys/fs/cgroup/memory/memory.limit_in_bytes".to_owned()];
     for line in text.lines() {
@@ -135,8 +138,7 @@ struct Stat {
 
 impl Stat {
     fn of(text: &str) -> Option<Stat> {
-        // The second field is a name in brackets, which may hold anything. The first one after it
-        // has number 3.
+        // Field 2 is a name in parentheses, which may contain anything. Field 3 follows it.
         let (_, fields) = text.rsplit_once(')')?;
         let fields: Vec<&str> = fields.split_whitespace().collect();
         let field = |number: usize| fields.get(number - 3)?.parse::<u64>().ok();

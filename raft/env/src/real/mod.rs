@@ -1,5 +1,7 @@
 //! The production clock, randomness, disk, network and threads: thin wrappers over the operating
 //! system.
+//!
+//! `Env::real` assembles them. The simulation implements the same traits, and uses none of these.
 
 use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
@@ -57,8 +59,8 @@ impl Clock for SystemClock {
     }
 }
 
-/// The time since boot. The timers' clock stops while a virtual machine is suspended, so a resumed
-/// leader would trust an expired lease.
+/// The time since boot, including suspended time. The timers' clock stops while a virtual machine
+/// is suspended, so with that clock a resumed leader would trust an expired lease.
 pub(crate) struct BootClock;
 
 impl Uptime for BootClock {

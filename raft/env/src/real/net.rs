@@ -1,4 +1,6 @@
-//! TCP through tokio. Each call resolves its name again, because pods move.
+//! The production implementation of the `Net` trait: TCP through tokio.
+//!
+//! Each call resolves its host name again, because a Kubernetes pod may return with a new address.
 
 use std::io;
 use std::net::SocketAddr;
@@ -43,7 +45,7 @@ impl Listener for TokioListener {
     }
 }
 
-/// Requests and Raft frames are small and waited for: Nagle's algorithm only adds latency.
+/// Disables Nagle's algorithm, which only adds latency to small requests and Raft frames.
 fn without_delay(stream: TcpStream) -> io::Result<Box<dyn Stream>> {
     stream.set_nodelay(true)?;
     Ok(Box::new(stream))

@@ -1,4 +1,5 @@
-//! The threads of the read pool. They start on demand and end with the pool.
+//! The threads that run blocking disk reads for the read pool (`io`), so that no runtime thread
+//! blocks. They start on demand and end with the pool.
 //!
 //! The thread that became idle last gets the next job. The allocator gives each thread its own
 //! memory, so taking turns would spread one reader's large buffers over fresh pages.
@@ -28,7 +29,7 @@ struct Pool {
 struct State {
     jobs: VecDeque<Job>,
     threads: usize,
-    /// What wakes each idle thread, in the order in which they became idle.
+    /// The condition variables of the idle threads, in the order in which they became idle.
     idle: Vec<Arc<Condvar>>,
     over: bool,
 }
@@ -82,7 +83,7 @@ impl Pool {
         loop {
             if let Some(job) = state.jobs.pop_front() {
                 MutexGuard::unlocked(&mut state, || {
-                    // The waiter sees its job dropped; other jobs still need this thread.
+                    // After a panic the caller sees its job dropped, and the thread continues.
                     let _ = catch_unwind(AssertUnwindSafe(job));
                 });
             } else if state.over {

@@ -26,7 +26,7 @@ const WAITING_MAX: usize = 64;
 /// A device and an inode number.
 type FileId = (u64, u64);
 
-/// The files that this process has open. Descriptors belong to the process, so this does too.
+/// The files that this process has open. It is global, because descriptors belong to the process.
 static OPEN: Mutex<BTreeMap<FileId, Weak<Inode>>> = Mutex::new(BTreeMap::new());
 
 static WAITING: LazyLock<SyncSender<File>> = LazyLock::new(|| {
@@ -37,7 +37,8 @@ static WAITING: LazyLock<SyncSender<File>> = LazyLock::new(|| {
     sender
 });
 
-/// Shared by all descriptors of a file, under any of its names. The file is whole while this lives.
+/// Shared by all descriptors of a file, under any of its names. A removed file is not shortened
+/// until this is dropped.
 pub(super) struct Inode {
     id: FileId,
     removed: OnceLock<File>,
@@ -69,7 +70,7 @@ impl Drop for Inode {
         }
         drop(open);
         if let Some(file) = self.removed.take().filter(may_wait) {
-            // A file that is not taken is closed, which frees it at once.
+            // If the queue is full, the file is closed, which frees it at once.
             let _ = WAITING.try_send(file);
         }
     }

@@ -12,7 +12,7 @@ use raft_types::Millis;
 
 use super::super::{Clock, Env};
 
-/// Names the file, if a test wants to set the clock.
+/// The environment variable with the path of the file that holds the offset.
 const VARIABLE: &str = "MILLRACE_TEST_CLOCK_OFFSET_FILE";
 /// How long the file's value is cached.
 const READ_INTERVAL: Duration = Duration::from_millis(50);

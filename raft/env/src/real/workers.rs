@@ -1,4 +1,8 @@
-//! Runs each worker on its own thread, because workers block on the disk.
+//! Runs each worker, such as the log's writer, on its own thread, because workers block on the
+//! disk.
+//!
+//! The thread sleeps until it is woken, and wake-ups during a step merge into one further step. It
+//! ends when its last waker is dropped.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -17,7 +21,7 @@ impl Workers for ThreadWorkers {
             .name(name.to_owned())
             .spawn(move || {
                 loop {
-                    // A wake-up that came before the last waker went is still served.
+                    // Read this first, so that a wake-up before the last waker's drop still runs.
                     let over = seen.over.load(Ordering::Acquire);
                     if seen.woken.swap(false, Ordering::AcqRel) {
                         step();
@@ -38,7 +42,7 @@ impl Workers for ThreadWorkers {
 
 #[derive(Default)]
 struct Signal {
-    /// Set by wakers, cleared before each step: any number of wake-ups make one step.
+    /// Set by wakers and cleared before each step, so that several wake-ups cause one step.
     woken: AtomicBool,
     /// No waker is left.
     over: AtomicBool,

@@ -1,4 +1,8 @@
-//! The cluster, roles and hosts that a certificate names.
+//! Reads the cluster, the roles and the hosts from an X.509 certificate.
+//!
+//! A DNS name of the form `ROLE.CLUSTER.millrace` grants a role, because every certificate tool can
+//! write DNS names. The roles decide what a peer or an operator may call. Signatures are checked in
+//! `verify.rs`.
 
 use raft_types::Millis;
 use tokio_rustls::rustls::client::verify_server_name;
@@ -17,7 +21,7 @@ const DOMAIN: &str = "millrace";
 pub struct Certificate {
     der: CertificateDer<'static>,
     cluster: String,
-    /// Never empty.
+    /// The granted roles. There is at least one.
     roles: Vec<Role>,
     expiry: Millis,
 }
@@ -87,7 +91,7 @@ impl Certificate {
         })
     }
 
-    /// The name of the cluster that it is for.
+    /// The name of the cluster that the certificate belongs to.
     pub fn cluster(&self) -> &str {
         &self.cluster
     }
@@ -96,12 +100,12 @@ impl Certificate {
         role == Role::View || self.roles.contains(&role)
     }
 
-    /// When it expires.
+    /// The end of the certificate's validity.
     pub fn expiry(&self) -> Millis {
         self.expiry
     }
 
-    /// Whether it has the host of `address`, which is `host:port` or a host alone.
+    /// Whether the certificate is valid for the host of `address`, which may omit the port.
     pub(crate) fn is_for(&self, address: &str) -> bool {
         let Ok(name) = ServerName::try_from(host_of(address)) else {
             return false;

@@ -1,5 +1,7 @@
-//! Reads certificates and keys, and builds TLS configurations from them. The files are named as in
-//! a Kubernetes TLS secret.
+//! Reads certificates and keys, and builds the configurations for mutual TLS from them.
+//!
+//! The files are named as in a Kubernetes TLS secret. The process checks its own certificate as a
+//! peer would, so that a mistake gives a clear error before the first connection.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -48,7 +50,7 @@ pub enum CredentialsError {
     /// A node needs a node certificate, not an operator's.
     #[error("this is not a node certificate: it lacks the DNS name node.{0}.millrace")]
     NoNode(String),
-    /// Other nodes would not accept it.
+    /// The certificate lacks this node's host, so other nodes would reject it.
     #[error("the certificate is not for {0}, the host by which other nodes reach this one")]
     OtherHost(String),
 }
@@ -61,8 +63,10 @@ pub(super) struct Credentials {
 }
 
 impl Credentials {
+    /// Builds the client and server configurations.
+    ///
     /// # Errors
-    /// If peers would reject them. That is better found now than at the first connection.
+    /// If the files are invalid, or if peers would reject the certificate.
     pub(super) fn new(files: &Files, side: &Side) -> Result<Credentials, CredentialsError> {
         let provider = Arc::new(provider());
         let mut roots = RootCertStore::empty();
@@ -104,7 +108,7 @@ fn provider() -> CryptoProvider {
     provider
 }
 
-/// Sessions are not resumed on either side: connections last long, and each is to be checked anew.
+/// Neither side resumes sessions: connections last long, and each must be verified in full.
 fn client(
     provider: &Arc<CryptoProvider>,
     nodes: Nodes,
@@ -179,7 +183,7 @@ impl Files {
     }
 }
 
-/// Through `std::fs`: a node's own files are opened for writing, too, and these may be on a
+/// Reads through `std::fs`, because `Disk` opens files for writing too. These files may be on a
 /// read-only file system.
 fn read(directory: &Path, name: &str) -> Result<Vec<u8>, CredentialsError> {
     let path = directory.join(name);

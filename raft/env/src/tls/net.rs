@@ -1,4 +1,8 @@
-//! A network with mutual TLS between nodes.
+//! Wraps a network, and adds mutual TLS to connections between nodes and from operators.
+//!
+//! The peer transport only sees the `Net` trait, so it works the same with and without TLS. The
+//! first byte of an incoming connection tells TLS from plaintext. A cluster can therefore accept
+//! both on one port while it migrates.
 
 use std::io;
 use std::net::SocketAddr;
@@ -17,21 +21,21 @@ use super::reload::Current;
 use super::{Certificate, CredentialsError, HANDSHAKE};
 use crate::{BoxFuture, Caller, Io, Listener, Net, Stream};
 
-/// The TLS library reads 4 KiB at a time. With this buffer, that is not a system call each time.
+/// The TLS library reads 4 KiB at a time. This buffer saves most of those system calls.
 const READ_BYTES: usize = 32 << 10;
 
 /// The role in which a process uses the network.
 #[derive(Clone, Debug)]
 pub enum Side {
-    /// A node.
+    /// A node of the cluster, which both connects and accepts.
     Node {
         /// The host by which others reach it.
         host: String,
         /// Whether it also accepts plaintext peers, while a cluster migrates to TLS.
         or_plain: bool,
     },
-    /// An operator's command. Any node of the cluster answers for it, so that the host at which it
-    /// is reached does not matter: it may be a forwarded port.
+    /// An operator's command. It accepts any node of the cluster under any host name, because it
+    /// may connect through a forwarded port.
     Operator,
 }
 
@@ -59,8 +63,8 @@ impl SecureNet {
         Ok(SecureNet { net, directory, side, current: Arc::new(current) })
     }
 
-    /// Reloads the files once they are consistent. Open connections keep the old ones. Never
-    /// returns.
+    /// Reloads the certificate files whenever they change and are valid. Open connections keep the
+    /// old certificate. Never returns.
     pub async fn follow_files(self: Arc<Self>, io: Io) {
         let (current, directory) = (self.current.clone(), self.directory.clone());
         current.follow(directory, Files::read, io).await;

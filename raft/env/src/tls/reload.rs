@@ -1,4 +1,7 @@
-//! Reloads certificates without a restart.
+//! Reloads certificates without a restart, so that they can be renewed before they expire.
+//!
+//! The files are polled. A certificate and its key may not change at the same moment, so the old
+//! configuration stays in use until the new files are valid together.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -43,15 +46,15 @@ impl<T: Send + Sync + 'static> Current<T> {
         self.made.read().0.expiry().ok()
     }
 
-    /// Reloads the files once they are consistent. Open connections keep the old ones. Never
-    /// returns.
+    /// Reloads the files whenever they change and are valid. Open connections keep the old
+    /// certificate. Never returns.
     pub(super) async fn follow(
         self: Arc<Self>,
         directory: PathBuf,
         read: fn(&Path) -> Result<Files>,
         io: Io,
     ) {
-        // Each state of the files is logged once.
+        // The same error is logged only once in a row.
         let mut rejected: Option<String> = None;
         loop {
             tokio::time::sleep(INTERVAL).await;

@@ -1,4 +1,8 @@
-//! TLS for clients of the AWS API, which present no certificate.
+//! TLS for clients of the AWS API.
+//!
+//! Unlike nodes, these clients present no certificate, because they sign their requests. The server
+//! also accepts TLS 1.2 for older SDKs, and negotiates HTTP/2 or HTTP/1.1. Its certificate can be
+//! renewed without a restart.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -27,7 +31,7 @@ const SIGNATURES_MAX: usize = 4;
 /// long bodies. Each of up to 20,000 connections has one.
 const READ_BYTES: usize = 8 << 10;
 
-/// A certificate for clients, and the handshakes with it.
+/// The API's server certificate, and the handshakes that use it.
 pub struct ServerTls {
     current: Arc<Current<ServerConfig>>,
     signatures: Semaphore,
@@ -61,8 +65,8 @@ impl ServerTls {
         })
     }
 
-    /// Reloads the files once they are consistent. Open connections keep the old ones. Never
-    /// returns.
+    /// Reloads the certificate files whenever they change and are valid. Open connections keep the
+    /// old certificate. Never returns.
     pub async fn follow_files(self: Arc<Self>, directory: PathBuf, io: Io) {
         let current = self.current.clone();
         current.follow(directory, Files::read_own, io).await;
@@ -73,8 +77,8 @@ impl ServerTls {
         self.current.expiry()
     }
 
-    /// Does the server's part of a handshake. `first` was read from the stream already. No time
-    /// limit of its own.
+    /// Performs the server's side of a handshake, without a timeout. `first` is a byte that was
+    /// already read from the stream.
     pub(crate) async fn accept(
         &self,
         stream: Box<dyn Stream>,
@@ -101,7 +105,7 @@ impl fmt::Debug for ServerTls {
     }
 }
 
-/// Also TLS 1.2, which older SDKs speak.
+/// Builds the server's configuration. It includes TLS 1.2, which older SDKs need.
 fn config(files: &Files) -> Result<ServerConfig, CredentialsError> {
     let provider = Arc::new(ring::default_provider());
     let mut config = ServerConfig::builder_with_provider(provider)
@@ -122,13 +126,13 @@ mod tests {
     use super::*;
     use crate::tls::credentials::certificates;
 
-    /// A certificate that vouches for itself, and its key.
+    /// Returns a self-signed certificate and its key.
     fn certificate() -> (String, String) {
         let made = rcgen::generate_simple_self_signed(["localhost".to_owned()]).unwrap();
         (made.cert.pem(), made.signing_key.serialize_pem())
     }
 
-    /// What a client and the server agree on, if it trusts this certificate.
+    /// Connects a client that trusts `trusted`, and returns the negotiated protocol.
     async fn meet(
         tls: &ServerTls,
         trusted: &str,
@@ -207,13 +211,13 @@ mod tests {
         let (certificate, key) = certificate();
         let tls = ServerTls::new(&certificate, &key).unwrap();
         let (mut near, far) = tokio::io::duplex(1 << 10);
-        // A greeting of one byte.
+        // This ClientHello has a body of only one byte.
         let hello = b"\x16\x03\x01\x00\x05\x01\x00\x00\x01\x00";
         near.write_all(hello).await.unwrap();
         assert!(tls.accept(Box::new(far), None).await.is_err());
         let mut answer = Vec::new();
         near.read_to_end(&mut answer).await.unwrap();
-        // An alert, by its type.
+        // 0x15 is the record type of an alert.
         assert_eq!(answer.first(), Some(&0x15));
     }
 }

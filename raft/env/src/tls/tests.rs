@@ -1,3 +1,8 @@
+//! Tests mutual TLS between nodes and operators, with generated certificates on loopback sockets.
+//!
+//! They check which roles a certificate grants, and that both sides reject another CA or cluster.
+//! They also cover plaintext callers, and the reload of renewed certificates.
+
 use std::path::Path;
 use std::time::{Duration, SystemTime};
 
@@ -52,8 +57,8 @@ fn secure(authority: &Authority, names: &[&str], side: Side) -> (SecureNet, Temp
     (open(&directory, side).unwrap(), directory)
 }
 
-/// Connects, and has both ends exchange a byte. TLS 1.3 tells a client only then that its
-/// certificate was rejected.
+/// Connects, and exchanges a byte. In TLS 1.3 a client learns only then that its certificate was
+/// rejected.
 async fn meet(client: &dyn Net, server: &dyn Net) -> Result<Caller, String> {
     let listener = server.bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_address().unwrap();
@@ -124,7 +129,7 @@ async fn certificates_of_others_are_rejected_on_both_sides() {
     let (operator, _operator) = secure(&authority, &["operate.a.millrace"], Side::Operator);
     meet(&one, &elsewhere).await.unwrap_err();
     meet(&operator, &elsewhere).await.unwrap();
-    // An operator is no server.
+    // An operator's certificate is not accepted for a server.
     meet(&one, &operator).await.unwrap_err();
 }
 

@@ -1,4 +1,7 @@
-//! Verifies that a peer's certificate belongs to this cluster.
+//! Verifies during a TLS handshake that the peer's certificate belongs to this cluster.
+//!
+//! The standard checks are not enough, because one CA may sign for several clusters. So both sides
+//! also check the cluster's name, and a client checks that the server has the node role.
 
 use std::sync::Arc;
 
@@ -87,7 +90,7 @@ pub(super) struct Nodes {
     pub(super) roots: Arc<RootCertStore>,
     pub(super) provider: Arc<CryptoProvider>,
     pub(super) cluster: String,
-    /// Any node will do, whatever its host.
+    /// Whether to skip the check of the host name, as operators do.
     pub(super) any_host: bool,
 }
 

@@ -34,7 +34,7 @@ const IDLE_LOOKS: u32 = 20;
 #[derive(Default)]
 pub struct Watchdog {
     threads: Mutex<Vec<Arc<Pulse>>>,
-    /// Where tasks were spawned, by the address of that place in the program.
+    /// The source locations at which tasks were spawned, keyed by the `Location`'s address.
     places: Mutex<FxHashMap<usize, &'static Location<'static>>>,
     /// From 50 ms to 51 s.
     lasted_ns: Histogram<50_000_000, 12>,
@@ -42,19 +42,19 @@ pub struct Watchdog {
     now: AtomicUsize,
 }
 
-/// The pulse of one thread.
+/// The counter that one runtime thread advances at each poll.
 struct Pulse {
     thread: String,
-    /// Rises at the beginning and at the end of each step: odd within one.
+    /// Rises at the start and at the end of each poll, so it is odd during a poll.
     count: AtomicU64,
-    /// Where the task of the present step was spawned, as the address of a place.
+    /// The address of the `Location` at which the current task was spawned.
     place: AtomicUsize,
 }
 
 thread_local! {
-    /// This thread's pulse. A thread belongs to one runtime for its whole life.
+    /// This thread's counter. A thread belongs to one runtime for its whole life.
     static BEAT: OnceCell<Arc<Pulse>> = const { OnceCell::new() };
-    /// Places that the watchdog knows already.
+    /// The spawn locations that this thread has registered, so that most spawns take no lock.
     static KNOWN: RefCell<FxHashSet<usize>> = RefCell::default();
 }
 
@@ -70,8 +70,8 @@ impl Watchdog {
         watchdog
     }
 
-    /// Starts the watchdog's thread, which ends with the runtime. It reports a stall when it
-    /// begins, at ten times that length, and when it ends.
+    /// Starts the watchdog's thread, which ends with the runtime. It reports a stall when it is
+    /// detected, each time its length grows tenfold, and when it ends.
     ///
     /// # Errors
     /// If the thread cannot be started.
@@ -134,7 +134,7 @@ fn ends() {
     BEAT.with(|beat| beat.get().map(|beat| step(beat)));
 }
 
-/// Only the beat's own thread writes it.
+/// Advances the counter. Only its own thread writes it, so no atomic addition is needed.
 fn step(beat: &Pulse) {
     let count = beat.count.load(Ordering::Relaxed);
     beat.count.store(count + 1, Ordering::Release);
@@ -238,7 +238,7 @@ impl<T: FnMut(Stall)> Watcher<T> {
 }
 
 impl Seen {
-    /// The thread's poll has ended.
+    /// Ends the thread's current stall, and reports the end if the stall was reported.
     fn ended(&mut self, watchdog: &Watchdog, tell: &mut impl FnMut(Stall)) {
         if !self.told.is_zero() {
             watchdog.lasted_ns.count_time(self.still);
@@ -248,7 +248,7 @@ impl Seen {
     }
 
     fn standstill(&self, watchdog: &Watchdog, over: bool) -> Stall {
-        // By the time it is over, the thread has another task.
+        // After the stall has ended, the thread may already run another task.
         let place = (!over).then(|| self.beat.place.load(Ordering::Relaxed));
         Stall {
             thread: self.beat.thread.clone(),

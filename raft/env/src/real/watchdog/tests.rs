@@ -1,3 +1,8 @@
+//! Tests that the watchdog reports a task that blocks its runtime thread, and nothing else.
+//!
+//! Some tests block a real runtime. The others advance a thread's poll counter by hand and run each
+//! check themselves, so that they do not depend on timing.
+
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::sync::{Arc, Weak};
 use std::time::Duration;
@@ -7,7 +12,7 @@ use super::*;
 /// A failed test ends instead of waiting forever.
 const TIMEOUT: Duration = Duration::from_secs(30);
 
-/// A runtime of one thread, watched.
+/// Returns a runtime with one thread, its watchdog, and the channel of its reports.
 fn runtime() -> (tokio::runtime::Runtime, Arc<Watchdog>, Receiver<Stall>) {
     let mut builder = Builder::new_multi_thread();
     let watchdog = Watchdog::install(builder.worker_threads(1).thread_name("only one"));
@@ -17,7 +22,7 @@ fn runtime() -> (tokio::runtime::Runtime, Arc<Watchdog>, Receiver<Stall>) {
     (builder.build().unwrap(), watchdog, told)
 }
 
-/// A step of a task that lasts until it is let go on.
+/// Spawns a task that blocks until it is released. Also returns the line of the spawn.
 fn block(runtime: &tokio::runtime::Runtime) -> (Sender<()>, u32) {
     let (release, go_on) = channel::<()>();
     let line = line!() + 1;
@@ -35,7 +40,7 @@ fn a_thread_is_told_of_while_it_stands_still_and_when_it_goes_on() {
     let place = still.spawned_at.unwrap();
     assert!(place.file().ends_with("watchdog/tests.rs"), "{place}");
     assert_eq!(place.line(), line);
-    // The next one to be told of is the same: nothing else has happened yet.
+    // The same stall is reported again at ten times its length.
     let later = told.recv_timeout(TIMEOUT).unwrap();
     assert!(!later.over && later.lasted >= 10 * STALL_MIN, "{later:?}");
     assert_eq!(watchdog.stats().now, 1);
@@ -60,18 +65,18 @@ fn one_long_step_is_told_of_and_many_short_ones_are_not() {
         watcher.look(&watchdog, LOOK);
         told.take()
     };
-    // Waits for work.
+    // The thread is idle.
     assert!((0..20).all(|_| look(0).is_empty()));
-    // Is found within a step, another one each time.
+    // Each check finds the thread in a different poll.
     assert!((0..20).all(|round| look(if round == 0 { 1 } else { 2 }).is_empty()));
-    // The same one from now on.
+    // From now on the thread stays in the same poll.
     let at = |looks: u32, over| vec![(looks * LOOK, over)];
     assert!(look(0).is_empty());
     assert_eq!(look(0), at(2, false));
     assert!((3..20).all(|_| look(0).is_empty()));
     assert_eq!(look(0), at(20, false));
     assert_eq!(watchdog.stats().now, 1);
-    // Another step: it went on.
+    // The next poll ends the stall.
     assert_eq!(look(2), at(20, true));
     assert_eq!(watchdog.stats().now, 0);
     assert_eq!(watchdog.stats().longest, 20 * LOOK);
@@ -116,7 +121,7 @@ fn the_watchdog_ends_with_its_runtime() {
     runtime.block_on(async { tokio::spawn(async {}).await.unwrap() });
     let watched: Weak<Watchdog> = Arc::downgrade(&watchdog);
     drop((runtime, watchdog));
-    // The sender goes with the thread.
+    // The watchdog's thread drops the sender when it ends.
     assert!(matches!(
         told.recv_timeout(TIMEOUT),
         Err(std::sync::mpsc::RecvTimeoutError::Disconnected)
