@@ -185,7 +185,7 @@ pub trait Listener: Send + Sync {
 /// Runs a node's blocking loops, such as the log's writer. In production each has its own thread.
 /// In simulation each is a task, because turmoil's state is bound to one thread.
 pub trait Workers: Send + Sync {
-    /// Runs `step` after each [`Waker::wake`], until the waker and its clones are dropped.
+    /// Runs `step` after each [`WorkerWaker::wake`], until the waker and its clones are dropped.
     fn run(&self, name: &str, step: Box<dyn FnMut() + Send>) -> Waker;
 }
 

@@ -53,7 +53,8 @@ pub enum StoreError {
     /// The rows are intact, but payload files or their lists are lost. Nothing was changed.
     #[error("a checkpoint has lost payloads: {0}")]
     Incomplete(String),
-    /// A payload is damaged, and waits for its repair. Retry later, as after [`StoreError::Full`].
+    /// A payload is damaged, and waits for its repair. Retry later, as after
+    /// [`CheckpointError::Full`].
     #[error("a damaged payload is not repaired yet: {0}")]
     Unrepaired(String),
     /// Converting between a machine and its rows panicked, with this message.

@@ -91,8 +91,8 @@ pub trait Store: Send + Sync {
     /// aside.
     ///
     /// # Errors
-    /// [`StoreError::TooNew`], [`StoreError::TooOld`] and [`StoreError::Reading`] leave everything
-    /// as it is.
+    /// [`CheckpointError::TooNew`], [`CheckpointError::TooOld`] and [`CheckpointError::Reading`]
+    /// leave everything as it is.
     fn load(&self, group: GroupId) -> Result<Option<Checkpoint>, StoreError>;
 
     /// Like [`CheckpointStore::load`], but does not set a damaged checkpoint aside.
@@ -109,11 +109,11 @@ pub trait Store: Send + Sync {
     /// is `clear`, `deletes`, `puts`.
     ///
     /// A delta without `clear` needs an existing checkpoint. Otherwise the result is
-    /// [`StoreError::NoBase`], and the caller must write the whole state with `clear` set.
+    /// [`CheckpointError::NoBase`], and the caller must write the whole state with `clear` set.
     fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError>;
 
-    /// Like [`Store::write`], but durable only after [`Store::make_durable`]. Until then no other
-    /// call may touch this group.
+    /// Like [`CheckpointStore::write`], but durable only after [`CheckpointStore::make_durable`].
+    /// Until then no other call may touch this group.
     fn begin_write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError> {
         self.write(group, header, delta)
     }
@@ -125,7 +125,7 @@ pub trait Store: Send + Sync {
 
     /// Adds a part to a staged snapshot: first its `deletes`, then its `puts`. The first part must
     /// have `clear` set, which drops any earlier one; otherwise the result is
-    /// [`StoreError::NotStaged`]. Nothing is durable yet, and the checkpoint stays current.
+    /// [`CheckpointError::NotStaged`]. Nothing is durable yet, and the checkpoint stays current.
     fn stage(&self, group: GroupId, part: Delta) -> Result<(), StoreError>;
 
     /// The staged rows, in key order.

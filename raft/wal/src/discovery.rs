@@ -24,7 +24,7 @@ pub(super) struct FreeFile {
     pub(super) path: PathBuf,
     pub(super) file: Arc<dyn DiskFile>,
     pub(super) bytes: u64,
-    /// See [`Segment::is_recycled`].
+    /// See [`LogSegment::is_recycled`].
     pub(super) is_recycled: bool,
 }
 

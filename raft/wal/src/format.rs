@@ -5,7 +5,8 @@
 //!           wal.manifest      the newest segment and a durable batch: see `manifest.rs`
 //!           00000001.wal …    segments, each a header block and then batches
 //!           00000001.outline  a second copy of all but the entries' bodies: see `outline.rs`
-//! batch     crc u32, tag u32, number u64, body length u32, records u32, then its records; starts at a multiple of 8
+//! batch     crc u32, tag u32, number u64, body length u32, records u32, then its records;
+//!           starts at a multiple of 8
 //! record    crc u32, length u32, group u64, index u64, kind u8, then the body
 //! ```
 //!

@@ -1,7 +1,7 @@
 //! One open segment file of the log, with its reads, writes and syncs.
 //!
 //! The writer appends batches through this type, and groups read single entries back.
-//! `Segment::write` contains the sync that makes an entry or a vote durable.
+//! `LogSegment::write` contains the sync that makes an entry or a vote durable.
 
 use std::ops::Range;
 use std::path::PathBuf;

@@ -74,7 +74,7 @@ impl Accepted {
         self.address
     }
 
-    /// The caller's identity; unauthenticated before [`Accepted::identified`].
+    /// The caller's identity; unauthenticated before [`AcceptedConnection::identified`].
     pub fn caller(&self) -> &Caller {
         &self.caller
     }
@@ -108,7 +108,7 @@ impl Accepted {
     }
 
     /// Performs a TLS handshake with the certificate for clients. It is aborted as in
-    /// [`Accepted::identified`].
+    /// [`AcceptedConnection::identified`].
     ///
     /// # Errors
     /// If the handshake fails.

@@ -57,7 +57,7 @@ pub(super) struct Account {
     pub(super) crowded: Notify,
 }
 
-/// A part of a [`Budget`], released on drop. The default belongs to no budget.
+/// A part of a [`PortBudget`], released on drop. The default belongs to no budget.
 #[derive(Default)]
 pub struct Share {
     pub(super) payer: Payer,

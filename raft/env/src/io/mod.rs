@@ -21,7 +21,8 @@ pub type Job = Box<dyn FnOnce() + Send>;
 
 /// Runs blocking jobs: on threads in production, on a task in simulation.
 pub trait Blocking: Send + Sync {
-    /// Runs a job soon, even if earlier ones panic. [`Io`] submits at most [`READS_MAX`] at a time.
+    /// Runs a job soon, even if earlier ones panic. [`IoPool`] submits at most [`READS_MAX`] at a
+    /// time.
     ///
     /// # Errors
     /// If no thread can run it.

@@ -1,11 +1,11 @@
 //! Mutual TLS between nodes and operators, and server TLS for the AWS API ([`ServerTls`]).
 //!
 //! One CA signs a cluster's certificates. A DNS name such as `node.CLUSTER.millrace` gives each its
-//! [`Role`], because every certificate tool can write DNS names. A node's certificate also names
-//! the host at which other nodes reach it. These connections use TLS 1.3 only.
+//! [`CertificateRole`], because every certificate tool can write DNS names. A node's certificate
+//! also names the host at which other nodes reach it. These connections use TLS 1.3 only.
 //!
 //! [`SecureNet`] wraps another [`Net`](super::Net), so the transport and the simulation are unaware
-//! of TLS. Each service checks the roles of its [`Caller`](super::Caller).
+//! of TLS. Each service checks the roles of its [`ConnectionCaller`](super::ConnectionCaller).
 
 mod certificate;
 mod credentials;

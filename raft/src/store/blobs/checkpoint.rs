@@ -26,8 +26,8 @@ pub(in crate::store) struct Begun {
 }
 
 impl BlobStore {
-    /// See [`Store::write`](crate::store::Store::write). Returns the payloads that are in files
-    /// now.
+    /// See [`CheckpointStore::write`](crate::store::CheckpointStore::write). Returns the payloads
+    /// that are in files now.
     ///
     /// # Errors
     /// Any error of the store.
@@ -36,7 +36,7 @@ impl BlobStore {
         self.count(begun)
     }
 
-    /// See [`Store::begin_write`](crate::store::Store::begin_write).
+    /// See [`CheckpointStore::begin_write`](crate::store::CheckpointStore::begin_write).
     pub(in crate::store) fn begin_write(
         &self,
         group: GroupId,

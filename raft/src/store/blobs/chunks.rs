@@ -103,8 +103,8 @@ impl Chunks {
 
     /// Removes empty chunks. Returns the keys of their rows, and the rows of changed chunks.
     ///
-    /// With `by_file`, an empty chunk stays until its file is empty. [`Chunks::files`] then counts
-    /// all dead payloads.
+    /// With `by_file`, an empty chunk stays until its file is empty. [`ChunkTable::files`] then
+    /// counts all dead payloads.
     pub(super) fn take_changes(&mut self, by_file: bool) -> (Vec<Bytes>, Vec<Row>) {
         let files = by_file.then(|| self.files());
         let (mut deletes, mut puts) = (Vec::new(), Vec::new());

@@ -106,10 +106,11 @@ impl DamageReports {
 /// Runs a read of payload files. If it meets damage, it runs again after the repair.
 ///
 /// # Errors
-/// - [`StoreError::Unrepaired`] if a retry may succeed.
-/// - [`StoreError::Reading`] if the caller must first look the payloads up again.
-/// - [`StoreError::Unreadable`] for an error that is no reported damage, such as invalid contents.
-/// - [`StoreError::Failed`] if no I/O thread can run the read.
+/// - [`CheckpointError::Unrepaired`] if a retry may succeed.
+/// - [`CheckpointError::Reading`] if the caller must first look the payloads up again.
+/// - [`CheckpointError::Unreadable`] for an error that is no reported damage, such as invalid
+///   contents.
+/// - [`CheckpointError::Failed`] if no I/O thread can run the read.
 pub(crate) async fn read_repaired<T: Send + 'static>(
     io: &Io,
     mut read: impl Fn() -> io::Result<T> + Send + 'static,

@@ -181,10 +181,10 @@ impl BlobStore {
         BlobStore { cipher, ..self }
     }
 
-    /// See [`Store::load`].
+    /// See [`CheckpointStore::load`].
     ///
     /// # Errors
-    /// Any error of the store; [`StoreError::Incomplete`] if a file or a list is lost.
+    /// Any error of the store; [`CheckpointError::Incomplete`] if a file or a list is lost.
     pub fn load(&self, group: GroupId) -> Result<Option<Loaded>, StoreError> {
         self.indexes.lock().remove(&group);
         while let Some(checkpoint) = self.rows.load(group)? {
@@ -205,7 +205,7 @@ impl BlobStore {
         Ok(None)
     }
 
-    /// The values of one table's rows. See [`Store::peek`].
+    /// The values of one table's rows. See [`CheckpointStore::peek`].
     pub(super) fn peek(&self, group: GroupId, table: u8) -> Option<Vec<Bytes>> {
         let rows = self.rows.peek(group)?.rows.into_iter();
         Some(rows.filter(|(key, _)| key.first() == Some(&table)).map(|(_, value)| value).collect())
@@ -228,7 +228,7 @@ impl BlobStore {
         index.map_or(Ok(()), |index| index.remove_orphans(&others))
     }
 
-    /// See [`Store::put_aside`]. Its payloads stay where they are.
+    /// See [`CheckpointStore::set_aside`]. Its payloads stay where they are.
     ///
     /// # Errors
     /// Any error of the store.
@@ -237,7 +237,7 @@ impl BlobStore {
         self.rows.put_aside(group, reason)
     }
 
-    /// See [`Store::aside`].
+    /// See [`CheckpointStore::damaged_checkpoints`].
     pub fn aside(&self) -> Vec<DamagedCheckpoint> {
         self.rows.aside()
     }
@@ -253,17 +253,17 @@ impl BlobStore {
         self.found.lock().remove(&group);
     }
 
-    /// See [`Store::verify`].
+    /// See [`CheckpointStore::verify`].
     pub(crate) fn verify(&self, group: GroupId) -> Result<u64, String> {
         self.rows.verify(group)
     }
 
-    /// The header of a group's checkpoint. See [`Store::peek`].
+    /// The header of a group's checkpoint. See [`CheckpointStore::peek`].
     pub(crate) fn header(&self, group: GroupId) -> Option<Bytes> {
         self.rows.peek(group).map(|checkpoint| checkpoint.header)
     }
 
-    /// See [`Store::forget`].
+    /// See [`CheckpointStore::forget`].
     ///
     /// # Errors
     /// Any error of the store.
@@ -275,7 +275,7 @@ impl BlobStore {
         self.remove_files(group)
     }
 
-    /// See [`Store::groups`].
+    /// See [`CheckpointStore::groups`].
     ///
     /// # Errors
     /// Any error of the store.

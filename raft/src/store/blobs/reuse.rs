@@ -84,7 +84,7 @@ impl BlobStore {
     /// Stages rows whose payloads the sender omitted: their keys and delivery histories.
     ///
     /// # Errors
-    /// Any error of the store; [`StoreError::Unreadable`] if an omitted payload is not staged.
+    /// Any error of the store; [`CheckpointError::Unreadable`] if an omitted payload is not staged.
     pub fn keep(&self, group: GroupId, omitted: Vec<(Bytes, Bytes)>) -> Result<(), StoreError> {
         self.change_staged(group, |staged| {
             let missing = || StoreError::Unreadable("an omitted payload is not here".into());

@@ -15,10 +15,10 @@ use crate::store::{Checkpoint, StoreError};
 use crate::types::GroupId;
 
 impl BlobStore {
-    /// See [`Store::stage`](crate::store::Store::stage). Values are encoded.
+    /// See [`CheckpointStore::stage`](crate::store::CheckpointStore::stage). Values are encoded.
     ///
     /// # Errors
-    /// Any error of the store; [`StoreError::Unreadable`] if a message row cannot be decoded.
+    /// Any error of the store; [`CheckpointError::Unreadable`] if a message row cannot be decoded.
     pub fn stage(&self, group: GroupId, part: Delta) -> Result<(), StoreError> {
         let clear = part.clear;
         if clear {
@@ -59,7 +59,7 @@ impl BlobStore {
     /// Makes the staged snapshot the group's checkpoint, if it is a valid state.
     ///
     /// # Errors
-    /// Any error of the store; [`StoreError::Unreadable`] if the rows are no valid machine.
+    /// Any error of the store; [`CheckpointError::Unreadable`] if the rows are no valid machine.
     pub fn commit(
         &self,
         group: GroupId,

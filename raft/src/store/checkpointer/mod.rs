@@ -174,7 +174,7 @@ impl Checkpointer {
         self.ask(group, Task::Forget).await
     }
 
-    /// See [`BlobStore::put_aside`].
+    /// See [`BlobStore::set_aside`].
     pub async fn put_aside(&self, group: GroupId, reason: String) -> Result<(), StoreError> {
         self.ask(group, |answer| Task::DamagedCheckpoint(reason, answer)).await
     }

@@ -130,8 +130,8 @@ impl<'a> Records<'a> {
         }
     }
 
-    /// Like [`Records::next_bytes`], but only for a record with a valid checksum. It corrects one
-    /// flipped bit.
+    /// Like [`CheckpointScanner::next_bytes`], but only for a record with a valid checksum. It
+    /// corrects one flipped bit.
     fn next_corrected(&mut self) -> Result<Option<usize>, ReadError> {
         let length = self.next_bytes()?;
         let (id, position) = (self.id, self.position);
