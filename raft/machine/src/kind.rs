@@ -1,7 +1,10 @@
 //! The table of state machine kinds.
 //!
-//! A new kind is a module that implements [`StateMachine`], a number in [`MachineKind`], and a
-//! line in [`KINDS`].
+//! The engine stores only a kind's number with a group. This table maps that number to the
+//! machine's constructors, and maps each type of catalog resource to the kind that its groups run.
+//!
+//! To add a kind, write a module that implements [`StateMachine`]. Then add a number to
+//! [`MachineKind`], and an entry to [`KINDS`].
 
 use bytes::Bytes;
 
@@ -16,7 +19,7 @@ use super::video::Video;
 use super::{Chunk, LoadError, StateMachine};
 use crate::command::catalog::{GroupRecord, ResourceKey, ResourceType};
 
-/// Rows of a state, keys and encoded values.
+/// The rows of a state, as keys and encoded values.
 type Rows<'a> = &'a mut dyn Iterator<Item = (Bytes, Bytes)>;
 
 /// Builds a machine from rows, and from payloads in files.
@@ -27,13 +30,12 @@ pub(crate) struct Kind {
     pub(crate) number: MachineKind,
     /// The name shown to operators.
     name: &'static str,
-    /// The types of the resources that have groups of it; none for the catalog.
+    /// The resource types whose groups run this kind. It is empty for the catalog.
     resources: &'static [ResourceType],
     pub(crate) new: fn() -> Box<dyn StateMachine>,
     pub(crate) load: Load,
 }
 
-/// All kinds.
 static KINDS: &[Kind] = &[
     Kind {
         number: MachineKind::Catalog,
@@ -122,13 +124,13 @@ impl Kind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum MachineKind {
-    /// The catalog.
+    /// The cluster's record of nodes, resources and groups.
     Catalog = 1,
     /// One partition of a queue.
     Queue = 2,
-    /// A topic.
+    /// A topic's subscriptions and published messages.
     Topic = 3,
-    /// Items that are found by a key.
+    /// A key-value store, such as a table.
     Items = 4,
     /// A shard of a stream.
     Shard = 5,
@@ -136,7 +138,7 @@ pub enum MachineKind {
     Events = 6,
     /// A partition of time series.
     Series = 7,
-    /// A video stream.
+    /// The fragments of a video stream.
     Video = 8,
 }
 

@@ -1,11 +1,43 @@
-//! The replicated state machines and their commands.
+//! The replicated state machines, and the commands that change them.
 //!
-//! Machines are pure: no clock, randomness, I/O or `async`, and no dependence on hash order.
-//! Replicas that applied the same entries have identical rows.
+//! Raft gives every replica of a group the same log. This crate turns that log into state: a queue
+//! partition, a topic, a shard, the catalog, or another [`MachineKind`]. Replicas that applied the
+//! same entries must have identical state. So machines are pure: they use no clock, randomness or
+//! `async`, apply entries without I/O, and do not depend on hash order.
 //!
-//! A machine applies a [`Batch`] and returns one [`Reply`] per command. It knows nothing of Raft or
-//! storage, and exports its state as [`Row`]s. A *cut* takes the rows that changed since the
-//! previous cut, for a checkpoint.
+//! # The interface
+//!
+//! The engine sees every kind through [`Machine`], and knows nothing about messages or records. A
+//! machine knows nothing about Raft.
+//!
+//! ```text
+//! log entry                                        one reply for each command
+//! { time, seed, commands } --apply--> Machine ---> for the waiting callers
+//!                                      |   ^
+//!                           take_delta |   | load
+//!                                      v   |
+//!                                  key-value rows ---> checkpoints, snapshots, digests
+//! ```
+//!
+//! - A log entry holds a [`Batch`]. The leader stamps it with a time and a random seed, which are a
+//!   machine's only sources of time and randomness.
+//! - A machine exports its state as *rows*. The first byte of a row's key names its table
+//!   ([`tables`]). A *delta* holds the rows that changed since the previous delta. A checkpoint
+//!   writes a delta, so its cost depends on the changes and not on the size of the state.
+//! - A *payload* is the immutable part of a message. Once a checkpoint has written it to a file,
+//!   the machine may evict it from memory. A reply that needs it is completed after the apply.
+//!
+//! # Example
+//!
+//! 1. Entry 10 sends the messages 1, 2 and 3 to a queue. Every replica derives the same three
+//!    message ids from the entry's seed and time.
+//! 2. A checkpoint takes a delta. It puts the three messages, the cached reply and the counters.
+//! 3. Entry 11 receives message 1, and entry 12 deletes it. The next delta deletes that message's
+//!    row. It does not mention messages 2 and 3.
+//! 4. After a restart, the engine loads the checkpoint's rows and applies the entries after 12.
+//!
+//! [`command`] defines what the log contains. `base` has the data structures that machines share,
+//! and `kind.rs` says how to add a machine. [`events`] is the smallest one.
 
 use std::any::Any;
 use std::collections::BTreeSet;
@@ -55,7 +87,7 @@ pub use reply::{Answer, AnswerMessage, FromFiles, PendingReply, Reply};
 pub use scan::{Position, ScanCursor};
 pub use wake::Wake;
 
-/// The state of one replica of one group, of whatever kind.
+/// The state of one replica of one group. It hides the kind of machine from the engine.
 pub struct Machine(Box<dyn StateMachine>);
 
 impl Machine {
@@ -64,72 +96,63 @@ impl Machine {
         Machine((Kind::of(kind).new)())
     }
 
-    /// The time of the last batch that it applied.
+    /// The latest time of any applied batch.
     #[inline]
     pub fn now(&self) -> Millis {
         self.0.now()
     }
 
-    /// The machine's kind.
     #[inline]
     pub fn kind(&self) -> MachineKind {
         self.0.kind()
     }
 
-    /// The feature level that it follows, and that reading its rows requires.
+    /// The feature level that the machine follows. A node must know this level to read the rows.
     #[inline]
     pub fn level(&self) -> Level {
         self.0.level()
     }
 
-    /// What it needs from its log. Constant time.
+    /// How the engine should checkpoint and keep this machine's log. Takes constant time.
     pub fn log_policy(&self) -> LogPolicy {
         self.0.log_policy()
     }
 
-    /// The queue partition, if it is one.
     #[inline]
     pub fn as_queue(&self) -> Option<&queue::Queue> {
         self.downcast()
     }
 
-    /// The topic, if it is one.
     #[inline]
     pub fn as_topic(&self) -> Option<&topic::Topic> {
         self.downcast()
     }
 
-    /// The item store, if it is one.
     #[inline]
     pub fn as_items(&self) -> Option<&items::Items> {
         self.downcast()
     }
 
-    /// The shard, if it is one.
     #[inline]
     pub fn as_shard(&self) -> Option<&shard::Shard> {
         self.downcast()
     }
 
-    /// The group of S3 events, if it is one.
     #[inline]
     pub fn as_events(&self) -> Option<&events::Events> {
         self.downcast()
     }
 
-    /// The partition of time series, if it is one.
     #[inline]
     pub fn as_series(&self) -> Option<&series::Series> {
         self.downcast()
     }
 
-    /// The video stream, if it is one.
     #[inline]
     pub fn as_video(&self) -> Option<&video::Video> {
         self.downcast()
     }
 
-    /// The catalog, if it is one.
     #[inline]
     pub fn as_catalog(&self) -> Option<&catalog::Catalog> {
         self.downcast()
@@ -140,8 +163,8 @@ impl Machine {
         machine.downcast_ref()
     }
 
-    /// A summary of its messages, if the group may be parked at `now`. `None` if it still has work,
-    /// such as messages for other groups.
+    /// Summarises the messages, if the group may be parked (closed while idle) at `now`. Returns
+    /// `None` if the group still has work, such as messages for other groups.
     pub fn parked_messages(&self, now: Millis) -> Option<ParkedMessages> {
         let mut messages = self.0.parked_messages(now)?;
         let oldest = self.candidates().and_then(|mut blocks| blocks.next());
@@ -155,7 +178,8 @@ impl Machine {
         self.0.apply(batch)
     }
 
-    /// Names the entry that the next batch was decoded from. Blocks then know their [`Origin`].
+    /// Names the log entry that the next batch was decoded from. New blocks then record their
+    /// [`Origin`], so the store can refer to the log instead of writing their bytes again.
     pub fn trace(&mut self, entry: LogEntry) {
         self.0.trace(entry);
     }
@@ -165,15 +189,17 @@ impl Machine {
         self.0.skip_numbers(skip);
     }
 
-    /// Takes the changes since the last cut. The cost is proportional to the changes, and no bodies
-    /// are copied.
+    /// Takes the rows that changed since the last delta. The cost is proportional to the changes,
+    /// and no bodies are copied.
     pub fn take_delta(&mut self) -> Delta {
         let (delta, later) = self.cut();
         later.add_to(delta)
     }
 
-    /// Takes about `rows_max` changed rows; `None` once [`Machine::cut`] should take the rest.
-    /// [`Delta::of_portions`] merges them. A row that changes again appears in a later portion.
+    /// Takes about `rows_max` changed rows, so that a large delta can be taken in short steps.
+    /// Returns `None` once [`Machine::take_delta_deferred`] should take the rest.
+    ///
+    /// [`Delta::merge_all`] merges the parts. A row that changes again appears in a later part.
     pub fn cut_some(&mut self, rows_max: usize) -> Option<Delta> {
         self.0.cut_some(rows_max)
     }
@@ -189,20 +215,21 @@ impl Machine {
         self.0.rows()
     }
 
-    /// Begins to read the state in parts.
+    /// Starts a scan, which reads the state in parts while entries are applied.
     pub fn scan(&self) -> ScanCursor {
         self.0.scan()
     }
 
-    /// The next rows of a scan: about `bytes_max`, at least one, and none at the end. They are the
-    /// last cut's rows in their current state. Entries may be applied in between; their changes are
-    /// in the next delta.
+    /// Returns about `bytes_max` of a scan's next rows: at least one, and none at the end. The scan
+    /// covers the rows that existed at the last delta, with their current values. Entries may be
+    /// applied between calls; the next delta has their changes.
     pub fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
         self.0.next_rows(cursor, bytes_max)
     }
 
-    /// About `bytes_max` of the current rows from `at` on, and the next slice's position if there
-    /// is one. Replicas that applied the same entries return the same slice.
+    /// Returns about `bytes_max` of the current rows from `at` on, and the position of the next
+    /// slice. Replicas that applied the same entries return the same slice, so they can be
+    /// compared.
     pub fn slice(&self, at: Position, bytes_max: usize) -> (Vec<Row>, Option<Position>) {
         let mut cursor = self.scan();
         cursor.go_to(at);
@@ -210,8 +237,8 @@ impl Machine {
         (rows, cursor.position())
     }
 
-    /// Builds a machine from keys and encoded values, in any order. Its next delta is relative to
-    /// them.
+    /// Builds a machine from keys and encoded values, in any order. Its next delta contains only
+    /// the changes after this call.
     pub fn load(
         kind: MachineKind,
         rows: impl IntoIterator<Item = (Bytes, Bytes)>,
@@ -229,8 +256,8 @@ impl Machine {
         load(&mut rows.into_iter(), chunks).map(Machine)
     }
 
-    /// Evicts payloads that a checkpoint has written to files, except those of the first `front`
-    /// sequences.
+    /// Drops from memory the payloads that a checkpoint has written to files. The payloads of the
+    /// first `front` sequences stay, because they are read next.
     pub fn release(&mut self, stored: Vec<(u64, Stored)>, front: u64) {
         self.0.release(stored, front);
     }
@@ -241,19 +268,19 @@ impl Machine {
         self.0.take_garbage()
     }
 
-    /// Takes the wakes of the entries applied since the last call.
+    /// Takes the reasons to wake workers that have arisen since the last call.
     #[inline]
     pub fn take_wakes(&mut self) -> BTreeSet<Wake> {
         self.0.take_wakes()
     }
 
-    /// The usage of its idempotency window.
+    /// The size of the reply cache (`base/idempotency.rs`).
     pub fn remembered(&self) -> WindowStats {
         self.0.remembered()
     }
 
-    /// Whether a command would store more data. Such commands are throttled when nodes are short of
-    /// room; all others go on. A retry whose reply is remembered adds nothing.
+    /// Whether a command would store more data. Only such commands are throttled when nodes are
+    /// short of disk or memory. A retry whose reply is cached adds nothing.
     #[inline]
     pub fn adds_bytes(&self, command: &Bytes) -> bool {
         self.0.adds_bytes(command)
@@ -270,13 +297,13 @@ impl Machine {
         self.0.stored_bytes()
     }
 
-    /// The approximate bytes of its messages, in memory or in files; 0 for the catalog. Constant
-    /// time.
+    /// The approximate bytes of the messages, in memory or in files; 0 for the catalog. Takes
+    /// constant time.
     pub fn message_bytes(&self) -> u64 {
         self.0.message_bytes()
     }
 
-    /// Its approximate memory, including cached replies. Constant time.
+    /// The machine's approximate memory, including cached replies. Takes constant time.
     pub fn memory_bytes(&self) -> u64 {
         self.0.memory_bytes()
     }
@@ -287,7 +314,7 @@ impl Machine {
     }
 }
 
-/// The state of one replica. [`Machine`] documents each function.
+/// The interface that each kind of machine implements. [`Machine`] documents each function.
 trait StateMachine: Any + Send + Sync {
     fn kind(&self) -> MachineKind;
     fn now(&self) -> Millis;
@@ -300,54 +327,55 @@ trait StateMachine: Any + Send + Sync {
     fn remembered(&self) -> WindowStats;
     fn parked_messages(&self, now: Millis) -> Option<ParkedMessages>;
 
-    /// Has no default, so that no kind escapes admission. Match the operations without a wildcard.
+    /// This has no default, so that no kind escapes throttling. Match operations without a
+    /// wildcard.
     fn adds_bytes(&self, command: &Bytes) -> bool;
     fn stored_bytes(&self) -> u64;
 
     /// This has no default: a kind that reused a number after a recovery would lose data silently.
     fn skip_numbers(&mut self, skip: Skip);
 
-    /// For kinds whose payloads go to files.
+    /// Kinds whose payloads go to files override this.
     fn log_policy(&self) -> LogPolicy {
         LogPolicy::default()
     }
 
-    /// For kinds that cache the replies of commands that add no bytes.
+    /// Kinds that cache the replies of commands that add no bytes override this.
     fn adds_reply(&self, _command: &Bytes) -> bool {
         false
     }
 
-    /// For kinds whose blocks may stay in the log.
+    /// Kinds whose blocks may stay in the log's files override this.
     fn trace(&mut self, _entry: LogEntry) {}
 
-    /// For kinds that leave something to do that no command does.
+    /// Kinds that have background workers override this.
     fn take_wakes(&mut self) -> BTreeSet<Wake> {
         BTreeSet::new()
     }
 
-    /// For kinds whose changes may be too many for one cut.
+    /// Kinds whose deltas may be too large to take in one step override this.
     fn cut_some(&mut self, _rows_max: usize) -> Option<Delta> {
         None
     }
 
-    /// For kinds whose payloads go to files.
+    /// Kinds whose payloads go to files override this.
     fn release(&mut self, _stored: Vec<(u64, Stored)>, _front: u64) {}
 
-    /// For kinds whose blocks may go to a bucket.
+    /// Kinds whose blocks may move to a bucket override this.
     fn tiered(&self) -> Option<&dyn tier::Tiered> {
         None
     }
 
-    /// For kinds that drop much at a time.
+    /// Kinds that remove much data in one command override this.
     fn take_garbage(&mut self) -> Option<Garbage> {
         None
     }
 
-    /// For kinds whose states grow large.
+    /// Kinds that store messages or records override this.
     fn message_bytes(&self) -> u64 {
         0
     }
 
-    /// It has no default: a node throttles by this number, so every kind must count.
+    /// This has no default: a node throttles by this number, so every kind must report it.
     fn memory_bytes(&self) -> u64;
 }

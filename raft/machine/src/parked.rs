@@ -1,4 +1,8 @@
 //! A summary of a parked group's messages, available without opening the group.
+//!
+//! An idle group is *parked*: it is closed on all nodes, and its state leaves memory. The node must
+//! still report its message counts, and reopen it when a timer ends or a message expires. The
+//! machine produces this summary before it is parked, to answer both needs.
 
 use raft_types::Millis;
 
@@ -9,22 +13,21 @@ pub struct ParkedMessages {
     /// The number of messages, visible or not.
     #[prost(uint64, tag = "1")]
     pub count: u64,
-    /// Their approximate bytes.
+    /// The approximate bytes of the messages.
     #[prost(uint64, tag = "2")]
     pub bytes: u64,
-    /// When the oldest was sent, in milliseconds since the Unix epoch. 0 if there are none.
+    /// When the oldest message was sent, in milliseconds since the Unix epoch. 0 if there is none.
     #[prost(uint64, tag = "3")]
     pub oldest_sent_ms: u64,
-    /// When the newest was sent, likewise.
+    /// When the newest message was sent, in milliseconds since the Unix epoch.
     #[prost(uint64, tag = "4")]
     pub newest_sent_ms: u64,
-    /// The retention, in milliseconds.
     #[prost(uint64, tag = "5")]
     pub retention_ms: u64,
-    /// The number in flight.
+    /// The number of messages in flight.
     #[prost(uint64, tag = "6")]
     pub in_flight: u64,
-    /// The number delayed.
+    /// The number of delayed messages.
     #[prost(uint64, tag = "7")]
     pub delayed: u64,
     /// When the first delay or visibility timeout ends, in milliseconds since the Unix epoch. 0 if
@@ -45,13 +48,12 @@ impl ParkedMessages {
         }
     }
 
-    /// The number neither in flight nor delayed.
+    /// The number of messages that are neither in flight nor delayed.
     pub fn visible(&self) -> u64 {
         self.count.saturating_sub(self.in_flight).saturating_sub(self.delayed)
     }
 
-    /// When the first invisible message becomes visible. After that, only the open group knows how
-    /// many are.
+    /// When the first invisible message becomes visible. From then on, the counts are out of date.
     pub fn due(&self) -> Option<Millis> {
         (self.due_ms > 0).then_some(Millis(self.due_ms))
     }
@@ -67,9 +69,10 @@ impl ParkedMessages {
         (self.count > 0).then_some(Millis(end))
     }
 
-    /// When to reopen the group, because a message is due or expired; `None` if it has none. Unless
-    /// all have expired, it waits another 1 % of the retention. Otherwise steady expiry would keep
-    /// it open.
+    /// When the group must reopen because a timer ends or a message expires; `None` if it is empty.
+    ///
+    /// Expiry of the oldest message may be late by 1 % of the retention, unless all have expired.
+    /// Otherwise messages that expire one after another would keep the group open.
     pub fn opens_at(&self) -> Option<Millis> {
         let late = self.retention_ms.saturating_add(self.retention_ms / 100);
         let first = Millis(self.oldest_sent_ms.saturating_add(late));

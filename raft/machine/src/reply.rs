@@ -1,4 +1,10 @@
-//! A machine's reply to a command.
+//! A machine's reply to a command, in a form that does not depend on the kind of machine.
+//!
+//! Each kind answers with its own protobuf message. The engine carries that message without knowing
+//! its type, and the caller recovers it with [`Reply::into_message`].
+//!
+//! Applying an entry never reads a file. So a reply that needs evicted payloads is *pending*, and
+//! the leader completes it afterwards. [`FromFiles`] does the same for reads that bypass the log.
 
 use std::any::Any;
 use std::fmt::Debug;
@@ -11,12 +17,12 @@ use crate::tier::RemoteRead;
 /// The reply to one command.
 #[derive(Debug)]
 pub enum Reply {
-    /// The command's answer.
+    /// A complete answer.
     Answer(Answer),
     /// An answer that still needs data from files. It never leaves this node.
     Pending(Box<dyn PendingReply>),
-    /// The command cannot be decoded, or sets a level that the leader does not know: it changed
-    /// nothing, on every replica alike.
+    /// The command cannot be decoded, or sets a level that the leader does not know. It changed
+    /// nothing on any replica.
     Unintelligible,
 }
 
@@ -30,7 +36,6 @@ enum Form {
 
 /// A protobuf message that is an answer.
 pub trait AnswerMessage: Any + Debug + Send + Sync {
-    /// The encoded message.
     fn to_bytes(&self) -> Bytes;
 }
 
@@ -42,7 +47,7 @@ impl<M: prost::Message + Debug + 'static> AnswerMessage for M {
 
 /// An answer that is completed from files.
 pub trait PendingReply: Debug + Send + Sync {
-    /// The complete reply. Blocks on the disk.
+    /// Reads the missing data, and returns the complete reply. Blocks on the disk.
     ///
     /// # Errors
     /// If a file cannot be read.
@@ -54,15 +59,15 @@ pub trait FromFiles: Clone + Send + 'static {
     /// The complete result.
     type Output: Send;
 
-    /// Whether it lacks nothing, so that reading does not touch the disk.
+    /// Whether all data is in memory, so that `read` does not touch the disk.
     fn has_all(&self) -> bool;
 
-    /// Its part in a bucket, which the caller must supply before it reads.
+    /// The part of the data that is in a bucket. The caller must fetch it before calling `read`.
     fn remote(&mut self) -> Option<&mut RemoteRead> {
         None
     }
 
-    /// Reads what is missing. Blocks on the disk.
+    /// Reads the missing data, and returns the complete result. Blocks on the disk.
     ///
     /// # Errors
     /// If a file cannot be read.
@@ -70,17 +75,17 @@ pub trait FromFiles: Clone + Send + 'static {
 }
 
 impl Reply {
-    /// An answer of a machine.
+    /// Wraps a local machine's answer, without encoding it.
     pub fn of(message: impl AnswerMessage) -> Reply {
         Reply::Answer(Answer(Form::Message(Box::new(message))))
     }
 
-    /// An answer that came from another node.
+    /// Wraps an encoded answer that came from another node.
     pub fn encoded(bytes: Bytes) -> Reply {
         Reply::Answer(Answer(Form::Encoded(bytes)))
     }
 
-    /// The answer, if there is one and it is such a message.
+    /// Returns the answer as an `M`. Returns `None` if there is no answer, or it is not an `M`.
     pub fn into_message<M: prost::Message + Default + 'static>(self) -> Option<M> {
         let Reply::Answer(Answer(form)) = self else {
             return None;
@@ -94,7 +99,7 @@ impl Reply {
         }
     }
 
-    /// The answer of a machine on this node, if it is such a message.
+    /// Borrows a local machine's answer as an `M`. Returns `None` for an encoded answer.
     pub fn message<M: 'static>(&self) -> Option<&M> {
         match self {
             Reply::Answer(Answer(Form::Message(message))) => {
@@ -107,7 +112,7 @@ impl Reply {
 }
 
 impl Answer {
-    /// The encoded answer.
+    /// Encodes the answer for another node.
     pub fn into_bytes(self) -> Bytes {
         match self.0 {
             Form::Message(message) => message.to_bytes(),

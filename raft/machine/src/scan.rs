@@ -1,8 +1,12 @@
-//! Scans a state in parts while it changes.
+//! A cursor that reads a machine's rows in parts, while entries are still applied.
 //!
 //! Copying a long backlog at once would block the replica for a second. So a snapshot reads one
-//! part at a time, and then adds the deltas cut since it began. The scan covers only rows of the
-//! last cut: a row that came and went between two cuts appears in no delta.
+//! part at a time, and then adds the deltas (changed rows) taken since it began. The scan covers
+//! only rows that existed at the last delta. A newer row could be deleted before the next delta,
+//! which would then not mention it, and the snapshot would keep it by mistake.
+//!
+//! A scan first reads the rows without numbers, such as the counters. It then reads each numbered
+//! table in order. A *slice* is one such part at a given position, used to compare replicas.
 
 use crate::Row;
 use crate::command::catalog::ResourceKey;
@@ -10,7 +14,7 @@ use crate::command::catalog::ResourceKey;
 /// The position at which a slice of a state begins.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Position {
-    /// Which of the numbered tables, counting from 1; at 0 there is all that has no numbers.
+    /// The numbered table, counting from 1. Position 0 stands for all rows without numbers.
     pub table: u64,
     /// The first number in that table.
     pub next: u64,
@@ -18,14 +22,14 @@ pub struct Position {
 
 /// The progress of a scan.
 pub struct ScanCursor {
-    /// Which of the numbered tables is next, counting from 1; at 0 there is all that has no
+    /// The numbered table that is read next, counting from 1. 0 stands for all rows without
     /// numbers.
     pub(crate) table: usize,
     /// The first number that was not read yet.
     pub(crate) next: u64,
-    /// For each numbered table, the number after those of the last cut.
+    /// For each numbered table, one more than its highest number at the last delta.
     pub(crate) ends: Vec<u64>,
-    /// The catalog's next row with a name, if a part ended before it.
+    /// The catalog's next named row, if the previous part ended before it.
     pub(crate) named: Option<RowName>,
     /// Whether reading has to end at a [`Position`].
     pub(crate) is_slice: bool,
@@ -37,7 +41,7 @@ impl ScanCursor {
         ScanCursor { table: 0, next: 0, ends, named: None, is_slice: false }
     }
 
-    /// Moves to a position. From there all current rows are read, whether cut or not.
+    /// Moves to a position. From there the cursor reads all current rows, even the newest.
     pub(crate) fn go_to(&mut self, at: Position) {
         let last = self.ends.len() + 1;
         self.table = usize::try_from(at.table).map_or(last, |table| table.min(last));
@@ -57,7 +61,7 @@ impl ScanCursor {
         self.table > self.ends.len()
     }
 
-    /// Returns the rows of `read`, once per scan.
+    /// Returns the rows without numbers, which `read` builds. Later calls in a scan return nothing.
     pub(crate) fn take_whole(&mut self, read: impl FnOnce() -> Vec<Row>) -> Vec<Row> {
         if self.table > 0 {
             return Vec::new();
@@ -66,8 +70,8 @@ impl ScanCursor {
         read()
     }
 
-    /// Adds rows of the present table, which `numbered` gives from the next number on, until they
-    /// have about `bytes_max`. Once there are no more, the next table follows.
+    /// Appends rows from `numbered` until `bytes` reaches `bytes_max`. `numbered` must yield the
+    /// current table's rows from `next` on. When it ends, the cursor moves to the next table.
     pub(crate) fn take_numbered(
         &mut self,
         numbered: impl Iterator<Item = (u64, Row)>,
@@ -114,6 +118,6 @@ pub(crate) enum RowName {
 }
 
 impl RowName {
-    /// No row stands before this one.
+    /// The name that sorts before all others.
     pub(crate) const FIRST: RowName = RowName::Node(0);
 }

@@ -1,10 +1,12 @@
 //! The table ids of all machines: the first byte of a row's key, from 0x01 to 0x7f.
 //!
-//! They are on disk and in snapshots, so they are never reused.
+//! A machine exports its state as key-value rows, and this byte tells its loader how to decode each
+//! row. The ids are in checkpoints and snapshots, so they are never reused. They are all in one
+//! file so that no two collide. Each comment names the machines that use the table, and its key.
 
-/// One row: counters, settings and the version of the format. In every machine.
+/// All machines: one row with the counters, the settings and the format version.
 pub(crate) const META: u8 = 0x01;
-/// Answers to recent API calls, numbered in order of arrival. In every machine.
+/// The cached replies to recent API calls, in numbered blocks (`base/idempotency.rs`).
 pub(crate) const INVOCATIONS: u8 = 0x02;
 
 /// Catalog: nodes, by number.
@@ -19,9 +21,9 @@ pub(crate) const DELETED_NAMES: u8 = 0x13;
 pub(crate) const MOVE_TASKS: u8 = 0x14;
 /// Catalog: nodes that drain or were removed, by number.
 pub(crate) const NODE_STANDINGS: u8 = 0x15;
-/// Catalog: deleted groups that may still get commands done, by number.
+/// Catalog: deleted groups that may still commit commands, by number.
 pub(crate) const CLOSINGS: u8 = 0x16;
-/// Catalog: resources that are no queues, by account, region, name and type.
+/// Catalog: all resources other than queues, by account, region, name and type.
 pub(crate) const RESOURCES: u8 = 0x17;
 /// Catalog: the shards of streams, by account, region, name and number.
 pub(crate) const SHARDS: u8 = 0x18;
@@ -73,5 +75,5 @@ pub(crate) const FRAGMENTS: u8 = 0x51;
 /// Video: the outcomes of recently closed fragments, numbered in order.
 pub(crate) const RECEIPTS: u8 = 0x52;
 
-/// Belongs to the store: chunks of payloads, by their first sequence (`store/blobs`).
+/// The store, not a machine: chunks of payloads, by their first sequence (`store/blobs`).
 pub const CHUNKS: u8 = 0x7f;

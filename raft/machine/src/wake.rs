@@ -1,6 +1,8 @@
-//! Reasons to wake a worker after an entry is applied.
+//! Reasons to wake a background worker after an entry is applied.
 //!
-//! Wakes are hints, not state. A lost wake only causes a delay.
+//! Some entries leave work that a pure state machine cannot do, such as delivering messages to
+//! another group. The machine reports a reason, and the leader's node wakes the worker for it.
+//! These reasons are hints, and not part of the replicated state. A lost one only causes a delay.
 
 use raft_types::GroupId;
 
@@ -10,13 +12,12 @@ pub enum Wake {
     /// The group may have another leader: the first entry of a term was applied, or the replica was
     /// opened. Every worker is woken, to continue the work of the last leader.
     NewLeader,
-    /// Messages have begun to leave the partition. The courier takes them to the next one.
+    /// The outbox has entries, which a worker must deliver to their targets.
     Outbox,
     /// Messages have come from other groups. If they are for endpoints, the partition's leader
     /// delivers them.
     Arrived,
-    /// A topic has messages that not all of its subscribers have. The courier of topics delivers
-    /// them.
+    /// A topic has messages that a worker must still deliver to some subscribers.
     Published,
     /// A delivery stream's buffer has changed, so a flush may be due.
     Buffered,
@@ -26,13 +27,13 @@ pub enum Wake {
     Settings,
     /// The group's placement changed. Its leader changes the membership or transfers leadership.
     Placement(GroupId),
-    /// A move task has begun that moves messages out of this partition. The partition's leader runs
-    /// its part.
+    /// A move task has started to move messages out of this partition. The partition's leader runs
+    /// its part of the task.
     MoveTask(GroupId),
 }
 
 impl Wake {
-    /// The group to check, for a wake from an entry of `own`.
+    /// The group to check, given the group whose entry caused the wake.
     pub fn group(self, own: GroupId) -> GroupId {
         match self {
             Wake::NewLeader

@@ -1,11 +1,15 @@
-//! An open file. The trait is here because state machines hold the files of their payloads.
+//! The interface of an open file, with positioned reads and writes.
+//!
+//! The real disk, the simulated disk and the store's payload files all implement it. It is in this
+//! crate, and not in `raft-env`, because state machines keep handles to the files that hold their
+//! evicted payloads. They must not depend on a runtime for that.
 
 /// An open file. Offsets are bytes from its start.
 pub trait DiskFile: Send + Sync {
     /// Fills `buf` from `offset`, or fails.
     fn read_exact_at(&self, buf: &mut [u8], offset: u64) -> std::io::Result<()>;
-    /// Returns a repaired copy of what begins at an offset, after its read failed with `error`.
-    /// Only payload files have such copies. If none is valid, they report the damage.
+    /// Returns a repaired copy of the record at an offset, after its read failed with `error`. Only
+    /// payload files have such copies. If no copy is valid, they report the damage.
     fn recover(
         &self,
         _offset: u64,
@@ -50,17 +54,16 @@ pub trait DiskFile: Send + Sync {
     fn punch(&self, _range: std::ops::Range<u64>) -> std::io::Result<()> {
         Err(std::io::ErrorKind::Unsupported.into())
     }
-    /// The bytes that it occupies on the disk.
+    /// The bytes that the file occupies on the disk.
     fn allocated_bytes(&self) -> std::io::Result<u64> {
         self.len()
     }
-    /// The number of its names. A disk that makes hard links must implement this.
+    /// The number of hard links to the file. A disk that creates hard links must implement this.
     fn links(&self) -> std::io::Result<u64> {
         Ok(1)
     }
     /// Length in bytes.
     fn len(&self) -> std::io::Result<u64>;
-    /// Whether the file has no bytes.
     fn is_empty(&self) -> std::io::Result<bool> {
         Ok(self.len()? == 0)
     }

@@ -15,7 +15,7 @@ use std::fmt;
 
 use crate::planted;
 
-/// A level. Levels are ordered: a binary that knows one knows all below it.
+/// A feature level. A binary that knows one level also knows all lower ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Level(pub u32);
 

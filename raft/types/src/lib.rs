@@ -1,6 +1,7 @@
 //! The small types that all crates under `raft` share: ids, times and feature levels.
 //!
-//! They have a crate of their own so that the state machines depend on no runtime and no I/O.
+//! They have a crate of their own so that the state machines depend on no runtime and no I/O. Each
+//! id is its own type, so that a node id cannot be passed as a group id or a log index.
 
 use std::fmt;
 

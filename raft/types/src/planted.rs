@@ -1,9 +1,11 @@
 //! Deliberate bugs, which prove that the simulation would find real ones.
 //!
-//! Each is one `if planted(..)` at the place where the bug could occur. They exist only where
-//! this crate has debug assertions: in the profiles `dev` and `sim`. In `release`, `planted` is a
-//! constant, and the bugs are compiled out. A Cargo feature would make the tests build every crate
-//! a second time.
+//! Each bug is one `if planted(..)` at the place where it could occur. A test plants one, and
+//! expects the simulation's checkers to fail.
+//!
+//! The bugs exist only where this crate has debug assertions: in the profiles `dev` and `sim`. In
+//! `release`, `planted` is a constant, and the bugs are compiled out. A Cargo feature would make
+//! the tests build every crate a second time.
 
 use std::cell::Cell;
 use std::sync::OnceLock;
@@ -15,9 +17,9 @@ pub enum Bug {
     AckBeforeSync,
     /// The log reports entries durable while they are still queued for its writer.
     AckBeforeWrite,
-    /// A batch of nothing but votes is not synced.
+    /// A batch that contains only votes is not synced.
     VoteUnsynced,
-    /// A commit hint can be durable before the entry that it names, and is believed.
+    /// A commit hint can become durable before the entry that it names, and recovery trusts it.
     HintAhead,
     /// Recovery assumes that what it reads is durable, although it may be only in the page cache.
     CacheTrusted,
@@ -25,7 +27,7 @@ pub enum Bug {
     RotAsTornTail,
     /// A restarted leader continues in its old term.
     LeaderRestored,
-    /// A leader answers reads without asking whether it still leads.
+    /// A leader answers reads without confirming that it still leads.
     StaleRead,
     /// The idempotency window is not loaded from a checkpoint.
     WindowForgotten,
@@ -33,12 +35,12 @@ pub enum Bug {
     InFlightForgotten,
     /// A message that was deleted stays in the checkpoint.
     DeleteNotSaved,
-    /// A checkpoint says that it has fewer entries than its rows have, so that some are applied
-    /// twice.
+    /// A checkpoint's header names an earlier entry than its rows reflect, so some entries are
+    /// applied twice.
     HeaderBehindRows,
     /// A machine draws its own random numbers.
     OwnRandomness,
-    /// A FIFO group gives out messages that come after one in flight.
+    /// A FIFO queue delivers a message although an earlier one of its message group is in flight.
     GroupUnlocked,
     /// A longer visibility timeout is acknowledged, but not set.
     ExtensionIgnored,
@@ -46,7 +48,7 @@ pub enum Bug {
     GroupReused,
     /// A node ignores the SDK's invocation id, so each retry takes effect again.
     KeyForgotten,
-    /// A queue does not know which messages of another one have arrived already.
+    /// A queue forgets which messages from another group it has already accepted.
     ArrivalForgotten,
     /// A FIFO queue forgets receive attempt ids.
     AttemptForgotten,
@@ -58,7 +60,7 @@ pub enum Bug {
     NoiseUnheard,
     /// A message that was deleted stays in its chunk of payloads.
     DeletedInChunk,
-    /// The end of a move task is reported before the partition's log says that nothing more leaves.
+    /// A move task is reported as ended before the partition has committed its last command.
     MoveUnclosed,
     /// A retry skips the partition that the call had before the queue grew.
     GrowthUnnoticed,
@@ -73,7 +75,7 @@ pub enum Bug {
     ClockTrusted,
     /// The level rises before all nodes support it, and entries do not record it.
     LevelTooEarly,
-    /// A parked replica does not open for messages of other replicas.
+    /// A parked replica does not reopen for Raft messages from other replicas.
     WakeUnheard,
     /// A leader relies on a lease that a follower granted in an ended epoch.
     EpochIgnored,
@@ -83,7 +85,7 @@ pub enum Bug {
     LateForgotten,
     /// A topic's leader does not notice that a subscription has ended.
     EndUnnoticed,
-    /// A new subscriber gets all that is still in the topic's log.
+    /// A new subscriber gets messages that were published before it subscribed.
     SubscribedTooEarly,
     /// A topic's leader does not notice that a filter policy has changed.
     FilterKept,
@@ -97,13 +99,13 @@ pub enum Bug {
     RecordsPutAgain,
     /// A retry does not ask closed shards for the call's records.
     ParentUnasked,
-    /// A shard is as old as the one that it replaces.
+    /// A child shard has the same creation second as its parent.
     ChildAsOld,
     /// A read that resumes within a sealed block skips a record.
     SealedSkipped,
     /// A reader that resumes after a record gets it again.
     ReadAgain,
-    /// A subscription does not send the record that comes after an event.
+    /// A shard subscription skips the first record after each event that it sends.
     RecordUnsent,
     /// A recovered group issues the numbers of its lost entries again.
     NumbersReused,
@@ -270,7 +272,7 @@ fn is_in_process() -> bool {
     *PLANTED.get_or_init(|| std::env::var_os(OF_PROCESS).is_some())
 }
 
-/// Returns a new number at each call, which no correct machine may use.
+/// Returns a new number at each call. It stands for randomness that no correct machine may use.
 pub fn draw() -> u64 {
     DRAWN.set(DRAWN.get() + 1);
     DRAWN.get()

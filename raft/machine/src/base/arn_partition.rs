@@ -1,8 +1,12 @@
-//! The partition in an ARN, such as `aws-cn`. It follows from the region.
+//! The two spellings of an ARN outside the standard AWS partition.
+//!
+//! An ARN names a partition, such as `aws-cn`, which follows from the region. Clients may also
+//! write the standard `aws` for any region. Machines that compare ARNs must treat both as equal.
 
 use api_arn::{STANDARD, partition_of};
 
-/// The other valid ARN of the same resource, if its region is not in the standard partition.
+/// Returns the other valid ARN of the same resource, if its region is not in the standard
+/// partition.
 pub(crate) fn alias(arn: &str) -> Option<String> {
     let (given, rest) = arn.strip_prefix("arn:")?.split_once(':')?;
     let other = match partition_of(rest.split(':').nth(1)?) {

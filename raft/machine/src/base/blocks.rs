@@ -1,8 +1,11 @@
-//! Numbered blocks of opaque bytes. They are added at the end and dropped from the front.
+//! A sequence of numbered blocks of opaque bytes, in which a video stream keeps its data.
 //!
-//! They have the rows and payload files of a shard's blocks, but no summaries. So a block needs no
-//! memory of its own after its checkpoint: one entry describes a whole run (`run.rs`). Runs are
-//! local to the replica, and must not affect how an entry is applied.
+//! Blocks are appended at the end and dropped from the front. A stream has too many of them to keep
+//! an entry for each in memory. So once a checkpoint has written them to a file, one entry
+//! describes a whole *run* of consecutive blocks (`run.rs`). A shard's blocks use the same rows and
+//! files, but each keeps a summary in memory.
+//!
+//! Runs are local to the replica, and must not affect how an entry is applied.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -24,17 +27,18 @@ use crate::tables;
 
 /// The estimated memory of a run, including its share of the store's indexes.
 const RUN_MEMORY_BYTES: u64 = 700;
-/// Each block counts as this much in a slice. Replicas must cut the same slices, and they do not
-/// know the size of a block in a run.
+/// Each block counts as this many bytes in a slice (`scan.rs`). Replicas must choose the same
+/// slices, and they do not know the size of a block in a run.
 const SLICED_BYTES: usize = 512 << 10;
 
 /// Blocks by number, from 0.
 #[derive(Default)]
 pub(crate) struct Blocks {
-    /// By the number of their last block. A block is in the first place at or after its number.
+    /// Keyed by the number of their last block. A block is in the first slot at or after its
+    /// number.
     places: BTreeMap<u64, Place>,
     numbers: Range<u64>,
-    /// The numbers that the last cut held.
+    /// The block numbers that existed at the last delta.
     saved: Range<u64>,
     bytes: u64,
     memory_bytes: u64,
@@ -58,7 +62,7 @@ impl Block {
         matches!(self, Block::Local(Payload::InMemory(_)))
     }
 
-    /// Returns its bytes. Blocks on the disk if they are in a file.
+    /// Returns the block's bytes. Blocks on the disk if they are in a file.
     ///
     /// # Errors
     /// If the file is unreadable or corrupt.
@@ -97,7 +101,7 @@ impl Blocks {
         self.remove(0..self.numbers.start);
     }
 
-    /// Evicts blocks that are now in files. They come in the order of their numbers.
+    /// Evicts blocks that are now in files. `stored` must be sorted by block number.
     pub(crate) fn release(&mut self, stored: Vec<(u64, Stored)>) {
         for (number, stored) in stored {
             if let Some(run) = stored.run().filter(|_| self.numbers.contains(&number)) {
@@ -114,7 +118,7 @@ impl Blocks {
         self.places.insert(last, place);
     }
 
-    /// Removes the places whose last block has one of these numbers.
+    /// Removes the slots whose last block has one of these numbers.
     fn remove(&mut self, numbers: Range<u64>) {
         while let Some((&last, place)) = self.places.range(numbers.clone()).next() {
             let (bytes, memory_bytes) = place.sizes();
@@ -134,17 +138,16 @@ impl Blocks {
         self.numbers.end
     }
 
-    /// The number after those that the last cut held.
+    /// The number of the first block that was added after the last delta.
     pub(crate) fn saved_end(&self) -> u64 {
         self.saved.end
     }
 
-    /// Their approximate bytes on this replica. A run counts in full until its last block goes.
+    /// The approximate bytes on this replica. A run counts in full until its last block is dropped.
     pub(crate) fn bytes(&self) -> u64 {
         self.bytes
     }
 
-    /// Their approximate memory.
     pub(crate) fn memory_bytes(&self) -> u64 {
         self.memory_bytes
     }
@@ -179,7 +182,7 @@ impl Blocks {
         }
     }
 
-    /// Adds what changed since the last call.
+    /// Adds the rows that changed since the last call.
     pub(crate) fn take_delta(&mut self, delta: &mut Delta) {
         let saved = std::mem::replace(&mut self.saved, self.numbers.clone());
         let new = self.rows_in(saved.end..self.end());
@@ -233,7 +236,7 @@ impl Blocks {
 }
 
 impl Place {
-    /// Its approximate bytes, and its approximate memory.
+    /// Returns the approximate stored bytes, and the approximate memory.
     fn sizes(&self) -> (u64, u64) {
         match self {
             Place::One(payload) => (payload.approximate_bytes(), payload.memory_bytes()),

@@ -1,8 +1,11 @@
-//! A chunk holds the payloads of neighbouring messages in a file, and a list of their positions.
+//! The file format of a chunk: the payloads of neighbouring messages, and a list of their offsets.
 //!
-//! The store writes chunks and returns them when a machine loads. Only this module knows their
-//! layout. Each list entry has the sequence (8 bytes), send time (8), record offset (4), record
-//! length (4), length of the group name (2), and that name. All numbers are little-endian.
+//! A checkpoint writes payloads (the immutable parts of messages) to files, so that a long backlog
+//! need not stay in memory. The store writes each chunk with a [`ChunkWriter`]. It passes the
+//! chunks back when a machine loads, and the list lets the machine load without reading payloads.
+//!
+//! Each list entry has the sequence (8 bytes), send time (8), record offset (4), record length (4),
+//! length of the message group's name (2), and that name. All numbers are little-endian.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -34,8 +37,7 @@ impl ChunkWriter {
         ChunkWriter { records: Vec::with_capacity(bytes), ..ChunkWriter::default() }
     }
 
-    /// Adds a message's payload, whose record goes to `file`, in which this chunk begins at
-    /// `start`.
+    /// Adds a message's payload. The chunk will be written to `file`, at offset `start`.
     ///
     /// # Errors
     /// If the payload was in another file and cannot be read.
@@ -54,8 +56,8 @@ impl ChunkWriter {
         Ok(())
     }
 
-    /// Like [`ChunkWriter::add`], but `write` appends a recipe in place of the record. It gets the
-    /// record's checksum and the rest of it.
+    /// Like [`ChunkWriter::add`], but `write` appends a *recipe*, which refers to bytes in the log
+    /// instead of copying them. `write` gets the record's checksum and the packed payload.
     ///
     /// # Errors
     /// If the payload was in another file and cannot be read.
@@ -95,7 +97,7 @@ impl ChunkWriter {
         self.placed.push((sequence, stored));
     }
 
-    /// The records, the list, and where each payload will be once both are written.
+    /// Returns the records, the list, and each payload's location once both are written.
     pub fn finish(self) -> (Vec<u8>, Vec<u8>, Vec<(u64, Stored)>) {
         (self.records, self.list, self.placed)
     }
@@ -105,26 +107,25 @@ fn position(offset: usize) -> u32 {
     u32::try_from(offset).expect("a chunk is far smaller than 4 GiB")
 }
 
-/// A chunk as it is loaded.
+/// A chunk in a file, as the store passes it to a machine that is loading.
 pub struct Chunk {
-    /// The file with its payloads.
     pub file: Arc<dyn DiskFile>,
-    /// Its list.
+    /// The encoded list of payloads.
     pub list: Bytes,
     /// Set if the chunk is a run. The list is then empty here.
     pub run: Option<Arc<Run>>,
-    /// If set, it stands in for the list.
+    /// If set, this summary replaces the list.
     pub summary: Option<ChunkSummary>,
-    /// The first sequence that it may have; [`Chunk::live`] counts from there.
+    /// The lowest sequence that the chunk may have. The bits of `live` count from here.
     pub first: u64,
-    /// Which messages are still there.
+    /// One bit for each sequence, set if the message has not been deleted.
     pub live: Bits,
     /// The encoded delivery histories of the messages that have one.
     pub histories: BTreeMap<u64, Bytes>,
 }
 
 impl Chunk {
-    /// Its messages by sequence, as far as they are still there.
+    /// Yields the live messages with their sequences.
     pub(crate) fn messages(mut self) -> impl Iterator<Item = Result<(u64, Message), LoadError>> {
         let summary = (self.summary.take()).map_or_else(|| ChunkSummary::of_list(&self.list), Ok);
         let count = summary.as_ref().map_or(1, ChunkSummary::count);
@@ -134,7 +135,7 @@ impl Chunk {
         })
     }
 
-    /// Its live messages as row values, for another chunk.
+    /// Yields the live messages as row values, so that they can be copied to another chunk.
     pub fn rows(self) -> impl Iterator<Item = Result<(u64, MessageRow), LoadError>> {
         self.messages()
             .map(|message| message.map(|(sequence, message)| (sequence, MessageRow::new(&message))))
@@ -158,7 +159,7 @@ impl Chunk {
     }
 }
 
-/// The numbers of the next entry of a list.
+/// Decodes the next list entry: sequence, send time, offset, length, and length of the group name.
 pub(super) fn entry(list: &mut Bytes) -> Result<(u64, Millis, u32, u32, usize), LoadError> {
     if list.len() < ENTRY_BYTES {
         return Err(damaged());
@@ -176,28 +177,26 @@ pub(super) fn damaged() -> LoadError {
     LoadError::Damaged("the list of a payload chunk is damaged".into())
 }
 
-/// A bit set.
+/// A set of small numbers, stored as one bit each.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Bits(Vec<u8>);
 
 impl Bits {
-    /// The set that [`Bits::as_bytes`] gave.
+    /// Restores a set from the result of [`Bits::as_bytes`].
     pub fn from_bytes(bytes: &[u8]) -> Bits {
         Bits(bytes.to_vec())
     }
 
-    /// As bytes.
     pub fn as_bytes(&self) -> &[u8] {
         &self.0
     }
 
-    /// Whether a number is in it.
     pub fn has(&self, number: u64) -> bool {
         let byte = usize::try_from(number / 8).ok().and_then(|at| self.0.get(at));
         byte.is_some_and(|byte| byte & 1 << (number % 8) != 0)
     }
 
-    /// Puts a number in, or takes it out.
+    /// Inserts or removes a number.
     pub fn put(&mut self, number: u64, is_in: bool) {
         let at = usize::try_from(number / 8).expect("a small number");
         if is_in && self.0.len() <= at {
@@ -211,17 +210,16 @@ impl Bits {
         }
     }
 
-    /// How many numbers are in it.
     pub fn count(&self) -> u64 {
         self.0.iter().map(|byte| u64::from(byte.count_ones())).sum()
     }
 
-    /// Whether it has exactly the numbers below `end`.
+    /// Whether the set has exactly the numbers below `end`.
     pub(crate) fn is_all_below(&self, end: u64) -> bool {
         self.count() == end && !(end..self.0.len() as u64 * 8).any(|number| self.has(number))
     }
 
-    /// The numbers in it.
+    /// Yields the members in ascending order.
     pub fn iter(&self) -> impl Iterator<Item = u64> {
         (0..self.0.len() as u64 * 8).filter(|number| self.has(*number))
     }

@@ -1,7 +1,8 @@
 //! A machine's clock: the latest time that a leader stamped on a batch. It never goes back.
 //!
-//! If a new leader's clock is behind, time stands still until it catches up. So sequence order is
-//! also send order. `group/clock_skew.rs` handles large differences.
+//! Replicas must agree on every timeout, so a machine never reads its node's clock. If a new
+//! leader's clock is behind, time stands still until it catches up. So sequence order is also send
+//! order. `raft/src/group/clock_skew.rs` handles large differences.
 
 use raft_types::Millis;
 
@@ -12,7 +13,6 @@ pub(crate) struct Clock {
 }
 
 impl Clock {
-    /// A clock that shows `now`.
     pub(crate) fn at(now: Millis) -> Clock {
         Clock { now }
     }

@@ -1,7 +1,11 @@
-//! FIFO deduplication: maps each id of the last five minutes to its message, even a deleted one.
+//! FIFO deduplication for queues and topics.
 //!
-//! Only time bounds the window, because forgetting an id early would break SQS's guarantee. An
-//! entry costs about 50 bytes, whatever the id's length.
+//! SQS and SNS accept a message only once for each deduplication id within five minutes. A repeat
+//! gets the id and sequence of the original message, even if that was deleted. This module maps a
+//! digest of each id to that original, in a window (`window/`).
+//!
+//! Only time bounds the window, because evicting an id early would break the guarantee. An entry
+//! costs about 50 bytes, whatever the id's length.
 
 use bytes::{Buf, BufMut, Bytes};
 use raft_types::Millis;
@@ -22,7 +26,7 @@ pub(crate) const LIMITS: Limits = Limits::of_time(INTERVAL, tables::DEDUPLICATIO
 /// The deduplication ids of the last five minutes.
 pub(crate) type Deduplication = Window<Original>;
 
-/// The message that a deduplication id stands for.
+/// The first message that was sent with a deduplication id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Original {
     pub(crate) id: MessageId,
@@ -45,13 +49,12 @@ impl From<&Original> for SentEntry {
 }
 
 impl Deduplication {
-    /// An empty window.
     pub(crate) fn empty() -> Deduplication {
         Window::new(LIMITS)
     }
 
-    /// The message that an id stood for before the scope of deduplication changed. `within` is the
-    /// group if that was the scope. On AWS such an id still is a duplicate.
+    /// Looks an id up under the deduplication scope that applied before the last change. `within`
+    /// is the message group, if that was the scope. AWS still treats such an id as a duplicate.
     pub(crate) fn of_former_scope(
         &self,
         deduplication_id: &str,
@@ -76,7 +79,7 @@ pub(crate) fn key(deduplication_id: &str, within: Option<&str>) -> Key {
     finish(digest, deduplication_id)
 }
 
-/// The key of a claim on a deduplication id. It differs from all keys of messages.
+/// The key of a partition's claim on a deduplication id. It differs from all keys of messages.
 pub(crate) fn claim_key(deduplication_id: &str) -> Key {
     finish(Sha256::new_with_prefix([2]), deduplication_id)
 }

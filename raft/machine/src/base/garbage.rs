@@ -1,4 +1,7 @@
-//! Purged data. Dropping it is slow, so that happens outside the task that applies entries.
+//! Data that a machine has removed, but not yet freed.
+//!
+//! A purge can remove millions of messages, and freeing them would delay the next entries. So the
+//! machine hands them to its caller, which drops them outside the task that applies entries.
 
 /// Removed data that is slow to drop.
 #[derive(Default)]

@@ -1,14 +1,40 @@
-//! The idempotency window caches replies, so that a retried API call takes effect once.
+//! The reply cache, which makes a retried API call take effect once.
 //!
-//! AWS SDKs keep one invocation id across the retries of a call. A command with a known id gets the
-//! cached reply, on any node and under any leader. Each machine decides what it caches. Keys are
-//! kept and compared whole, so the cache never confuses two calls.
+//! # The problem
 //!
-//! The window's length follows from SDK defaults. boto3 waits 60 s for a reply and makes up to five
-//! attempts, with pauses of up to 20 s. Its last attempt starts 255 s after the first. Each retry
-//! renews the entry, which covers slower clients.
+//! A client whose call times out cannot know whether the command was committed. Its SDK retries,
+//! perhaps through another node and to a new leader. Raft treats the retry as a new command, so a
+//! send would add its message twice.
 //!
-//! Only time bounds a resource's window. Its leader throttles new calls when memory is short.
+//! # The solution
+//!
+//! AWS SDKs send the same *invocation id* with every attempt of a call. The node derives a 16-byte
+//! key from that id and the request, and puts the key into the command. A call without an id gets a
+//! random key, which covers only the node's own retries.
+//!
+//! A machine looks the key up before it applies a command. If the key is known, the machine returns
+//! the cached reply instead. Otherwise it applies the command and caches the reply in the same
+//! step. The cache is replicated state, so every future leader has it, even after a restart.
+//!
+//! ```text
+//! time   log entry            cache          effect
+//!  0 s   send "a", key K      K is new       adds message 7, caches K -> message 7
+//!        (the leader fails before it replies)
+//! 61 s   send "a", key K      K is known     adds nothing, replies with message 7
+//! ```
+//!
+//! Keys are stored and compared whole, so a hash collision cannot confuse two calls. Each machine
+//! decides which replies it caches. `window/` stores them; this file sets the limits.
+//!
+//! # The limits
+//!
+//! A reply is cached for five minutes, which follows from SDK defaults. boto3 waits 60 s for a
+//! reply and makes up to five attempts, with pauses of up to 20 s. Its last attempt starts 255 s
+//! after the first. A retry may renew the entry, which covers slower clients. In the example, K
+//! then expires at 361 s instead of 300 s.
+//!
+//! A resource never evicts a reply early, because a retry would then take effect again. Instead,
+//! its leader throttles new calls when memory is short (`node/core/src/admission/replies.rs`).
 
 use raft_types::Millis;
 
@@ -28,8 +54,7 @@ pub(crate) const LIMITS: Limits = Limits::of_time(SPAN, tables::INVOCATIONS);
 /// because all accounts and the operator share it.
 pub(crate) const CATALOG: Limits = Limits { bytes: 16 << 20, ..LIMITS };
 
-/// The key of an invocation. `None` if the command carries none, or one of a length that no
-/// version of Millrace sends.
+/// Parses a command's idempotency key. Returns `None` if it is empty or does not have 16 bytes.
 pub(crate) fn key(invocation: &[u8]) -> Option<Key> {
     Key::try_from(invocation).ok()
 }

@@ -1,10 +1,13 @@
-//! Tracks what has arrived from other groups' outboxes ([`super::outbox`]), so that each entry is
-//! accepted once.
+//! The receiving side of messages between groups: it accepts each outbox entry once.
 //!
-//! Each subscription of a topic is an origin too, and a topic may have had any number of them. So a
-//! command says how many directly preceding subscriptions have ended. The inbox forgets those and
-//! rejects their late messages, which may be duplicates. It keeps about one row per live
-//! subscription.
+//! A sender retries its entries ([`super::outbox`]) until they are acknowledged, so duplicates
+//! arrive. Each *origin* sends its entries in the order of their numbers. The inbox stores the
+//! highest number from each origin, and treats any number up to it as a duplicate.
+//!
+//! An origin is a group, or one subscription of a topic. A topic may have had any number of
+//! subscriptions, so a command says how many directly preceding ones have ended. The inbox forgets
+//! those and rejects their late messages, which may be duplicates. It keeps about one row for each
+//! live subscription.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -54,7 +57,7 @@ impl Inbox {
         self.origins.get(&origin).map_or(0, |known| known.last)
     }
 
-    /// The same for all origins.
+    /// The number of the last entry from each origin.
     pub(crate) fn all(&self) -> BTreeMap<u64, u64> {
         let origins = self.origins.iter();
         origins.map(|(origin, known)| (*origin, known.last)).collect()
@@ -75,7 +78,7 @@ impl Inbox {
             return;
         }
         for (ended, start) in forgotten {
-            // The origins that it covered have ended too.
+            // The origins that this one had reported as ended must stay ended.
             first = first.min(start);
             self.origins.remove(&ended);
             self.touched.insert(ended);
@@ -144,11 +147,11 @@ mod tests {
         assert_eq!(origins(&inbox), [10, 11, 14]);
         assert!([12, 13].iter().all(|ended| !inbox.arrives(*ended, 9)));
         assert!(inbox.arrives(11, 2) && !inbox.arrives(11, 2));
-        // 14 has ended, and what it knew is still known.
+        // Now 14 has ended too. The inbox still knows that 12 and 13 have.
         inbox.end_before(15, 1);
         assert_eq!(origins(&inbox), [10, 11, 15]);
         assert!((12..15).all(|ended| !inbox.arrives(ended, 9)));
-        // Who has ended says nothing new, and neither does an old word.
+        // Reports from an ended origin, and outdated reports, have no effect.
         inbox.end_before(14, 14);
         inbox.end_before(15, 2);
         assert_eq!(origins(&inbox), [10, 11, 15]);

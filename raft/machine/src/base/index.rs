@@ -1,7 +1,7 @@
-//! A hash index from 16-byte keys, which clients may choose, to numbers.
+//! A hash index from 16-byte keys to numbers. The item store finds its items with it.
 //!
-//! Each process seeds the hash differently, so clients cannot force collisions. Nothing iterates
-//! over an index, so replicas still behave identically.
+//! Clients may choose the keys. Each process seeds the hash differently, so they cannot force
+//! collisions. Nothing iterates over an index, so replicas still behave identically.
 //!
 //! A large index is split into many small maps. That avoids a long pause when a map resizes.
 
@@ -13,15 +13,15 @@
 use std::collections::HashMap;
 use std::hash::{BuildHasher, RandomState};
 
-/// The key of an index.
+/// A 16-byte key of an index or a window.
 pub(crate) type Key = [u8; 16];
 
-/// Maps of a large index.
+/// The number of maps in a large index.
 const PARTS: usize = 256;
 /// An index with more keys than this is divided.
 const UNDIVIDED_MAX: usize = 4_096;
 
-/// Numbers by key.
+/// Maps keys to numbers. It is derived from the state, and has no rows of its own.
 pub(crate) struct Index {
     hash: RandomState,
     /// One map, or [`PARTS`] of them.
@@ -35,12 +35,10 @@ impl Index {
         Index { parts: vec![HashMap::with_hasher(hash.clone())], hash, len: 0 }
     }
 
-    /// The number of a key.
     pub(crate) fn get(&self, key: &Key) -> Option<u64> {
         self.parts[self.part(key)].get(key).copied()
     }
 
-    /// Sets a key's number.
     pub(crate) fn insert(&mut self, key: Key, number: u64) {
         if self.len >= UNDIVIDED_MAX && self.parts.len() == 1 {
             self.divide();
@@ -51,7 +49,7 @@ impl Index {
         }
     }
 
-    /// Forgets a key, if this is its number. Returns whether it was.
+    /// Removes a key if it maps to `number`. Returns whether it did.
     pub(crate) fn remove(&mut self, key: &Key, number: u64) -> bool {
         let part = self.part(key);
         let part = &mut self.parts[part];
@@ -111,7 +109,7 @@ mod tests {
         for number in 0..21_000 {
             assert_eq!(index.get(&key(number)), expected(number), "{number}");
         }
-        // An older number of a key is not the one that is found.
+        // Removing a key with a number that was replaced has no effect.
         assert!(!index.remove(&key(3), 6));
         assert_eq!(index.get(&key(3)), Some(7));
         for number in 0..20_000 {

@@ -1,11 +1,14 @@
-//! A message: its shared payload, and its small, mutable delivery state.
+//! A message in memory: its shared, immutable payload, and its small, mutable delivery state.
 //!
-//! A [`Turn`] is a message's position among the groups of a FIFO queue. A group stands where its
-//! first message does. A new message stands in send order. One that becomes visible again goes
-//! behind all that are there. So groups rotate while consumers fail, and go by age while consumers
-//! delete.
+//! A backlog may hold millions of messages, so the delivery state is packed tightly.
+//! `message_row.rs` encodes a message for checkpoints.
 //!
-//! Recorded on AWS, with groups g1, g2 and g3 sent in this order:
+//! A [`Turn`] decides which message group of a FIFO queue is served next. A group has the turn of
+//! its first message. New messages take turns in send order. A message that becomes visible again
+//! gets a turn behind all others. So groups rotate while consumers fail, and are served by age
+//! while consumers delete.
+//!
+//! These orders were recorded on AWS, with groups g1, g2 and g3 sent in this order:
 //! - g1 and g2 were received and timed out: g3, g1, g2.
 //! - The same with a timeout of 0: g3, g1, g2.
 //! - g1 was received, and its first message released: g2, g1.
@@ -16,21 +19,21 @@ use raft_types::Millis;
 use crate::base::payload::{Packed, Payload, Stored};
 use crate::command::queue::{Delivered, Receipt};
 
-/// The state of a message.
+/// Where a message is in its delivery cycle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum MessageState {
     /// Ready for delivery, unless its group is locked.
     Ready,
     /// Not yet visible for the first time.
     Delayed(Millis),
-    /// Handed out and invisible to others.
+    /// Delivered to a consumer, and invisible to others until this time.
     InFlight(Millis),
-    /// On its way to another partition: [`crate::queue::outbox`].
+    /// In the outbox, on its way to another partition (`queue/outbox.rs`).
     Leaving,
 }
 
 impl MessageState {
-    /// When its timer ends, if it has one.
+    /// When the delay or visibility timeout ends, if there is one.
     pub(crate) fn until(self) -> Option<Millis> {
         match self {
             MessageState::Ready | MessageState::Leaving => None,
@@ -38,7 +41,7 @@ impl MessageState {
         }
     }
 
-    /// Whether it can be handed out at `now`, as far as it is concerned.
+    /// Whether the message can be delivered at `now`, ignoring locks on its message group.
     pub(crate) fn is_ready_at(self, now: Millis) -> bool {
         self == MessageState::Ready || self.until().is_some_and(|until| until <= now)
     }
@@ -51,7 +54,7 @@ impl MessageState {
         }
     }
 
-    /// Whether a consumer has it at `now`.
+    /// Whether a consumer holds the message at `now`.
     pub(crate) fn is_in_flight_at(self, now: Millis) -> bool {
         matches!(self, MessageState::InFlight(until) if until > now)
     }
@@ -64,9 +67,9 @@ pub(crate) struct History {
     pub(crate) first_received: Millis,
     pub(crate) last_received: Millis,
     pub(crate) receive_count: u32,
-    /// Whether its visibility was changed since it was last received.
+    /// Whether the visibility timeout was changed since the last receive.
     pub(crate) changed: bool,
-    /// Its turn since it became ready again.
+    /// The turn that the message got when it became ready again.
     pub(crate) turn: Turn,
 }
 
@@ -74,17 +77,17 @@ pub(crate) struct History {
 #[derive(Clone)]
 pub(crate) struct Message {
     payload: Payload,
-    /// The end of its timer or, if it is ready, its [`Turn`].
+    /// The end of the message's timer or, if the message is ready, its [`Turn`].
     until: u64,
     first_received: Millis,
     last_received: Millis,
     receive_count: u32,
     kind: StateKind,
-    /// Whether its visibility was changed since it was last received.
+    /// Whether the visibility timeout was changed since the last receive.
     pub(crate) changed: bool,
-    /// Whether it is already listed as changed since the last cut.
+    /// Whether the message is already listed for the next delta.
     pub(crate) touched: bool,
-    /// Whether it came after younger ones: see [`crate::queue::ages`].
+    /// Whether the message arrived after newer ones (`queue/ages.rs`).
     pub(crate) is_late: bool,
 }
 
@@ -102,7 +105,7 @@ enum StateKind {
 pub(crate) struct At {
     pub(crate) sent: Millis,
     pub(crate) sequence: u64,
-    /// Whether it arrived after newer messages: see `queue/ages.rs`.
+    /// Whether the message arrived after newer ones (`queue/ages.rs`).
     pub(crate) is_late: bool,
 }
 
@@ -143,7 +146,7 @@ impl Message {
         &self.payload
     }
 
-    /// Whether it equals a new, ready message with its payload.
+    /// Whether the message is ready and has no history, so that its payload alone describes it.
     pub(crate) fn is_pristine(&self) -> bool {
         matches!(
             self,
@@ -161,7 +164,7 @@ impl Message {
         )
     }
 
-    /// Its position in the age index.
+    /// The message's position in the age index.
     pub(crate) fn at(&self, sequence: u64) -> At {
         At { sent: self.payload.sent(), sequence, is_late: self.is_late }
     }
@@ -177,7 +180,7 @@ impl Message {
         }
     }
 
-    /// Its turn since it became ready again.
+    /// The turn that the message got when it became ready again, or the default.
     pub(crate) fn turn(&self) -> Turn {
         match self.kind {
             StateKind::Ready => Turn(self.until),
@@ -185,7 +188,7 @@ impl Message {
         }
     }
 
-    /// Gives it another turn, if it is ready.
+    /// Sets the turn. This has no effect unless the message is ready.
     pub(crate) fn take_turn(&mut self, turn: Turn) {
         if matches!(self.kind, StateKind::Ready) {
             self.until = turn.0;
@@ -201,7 +204,7 @@ impl Message {
         }
     }
 
-    /// Changes its state, and resets its turn.
+    /// Changes the state, and resets the turn.
     pub(crate) fn put(&mut self, state: MessageState) {
         self.until = state.until().unwrap_or_default().0;
         self.kind = match state {
@@ -232,7 +235,7 @@ impl Message {
         }
     }
 
-    /// Its latest delivery as a reply, without the payload if that is in a file.
+    /// Describes the latest delivery for a reply. The payload is left out if it is in a file.
     pub(crate) fn delivered(&self, sequence: u64) -> Delivered {
         let delivered = Delivered {
             receipt: Some(Receipt { sequence, delivery: self.receive_count }),
@@ -269,28 +272,28 @@ impl Packed {
     }
 }
 
-/// A position in the delivery order; the lowest goes first. A message that never came back has
-/// [`Turn::default`], which keeps its row small, and stands at [`Turn::of_sequence`].
+/// A position in the delivery order; the lowest goes first. A message that never became visible
+/// again stores [`Turn::default`], which keeps its row small. It is ordered by
+/// [`Turn::of_sequence`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Turn(pub(crate) u64);
 
-/// Turns between two messages that were sent one after the other. If more messages come back
-/// between them, the next ones sent stand before some of these. The sequences of a partition that
-/// takes 10,000 messages a second fit for 800 years.
+/// Consecutive sequences are 2^16 turns apart. If more messages become visible again between two
+/// sends, later sends overtake some of them. The other 48 bits last 800 years at 10,000 sends a
+/// second.
 const TURNS_PER_SEQUENCE: u32 = 16;
 
 impl Turn {
-    /// The turn of a message that never came back.
+    /// The turn of a message that never became visible again.
     pub(crate) fn of_sequence(sequence: u64) -> Turn {
         Turn(sequence << TURNS_PER_SEQUENCE)
     }
 
-    /// The next turn.
     pub(crate) fn next(self) -> Turn {
         Turn(self.0 + 1)
     }
 
-    /// This one, or if there is none, that of the message's sequence.
+    /// Returns this turn or, if it is the default, the turn of `sequence`.
     pub(crate) fn or_of(self, sequence: u64) -> Turn {
         match self {
             Turn(0) => Turn::of_sequence(sequence),

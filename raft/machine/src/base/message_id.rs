@@ -1,4 +1,7 @@
-//! Message ids look like random UUIDs, but are the same on every replica.
+//! Derives message ids that look like random UUIDs, but are the same on every replica.
+//!
+//! A machine may not draw random numbers. So an id is a hash of the seed and time that the leader
+//! stamped on the batch, and of the message's sequence.
 
 use raft_types::Millis;
 
@@ -10,8 +13,8 @@ pub(crate) type MessageId = [u8; 16];
 /// The golden ratio in 64 bits, splitmix64's step.
 const STEP: u64 = 0x9e37_79b9_7f4a_7c15;
 
-/// The id of the message with `sequence`, sent at `now` in a batch with `seed`. Time and sequence
-/// go in because 64 bits of seed alone would repeat, somewhere, after some billions of batches.
+/// The id of the message with `sequence`, sent at `now` in a batch with `seed`. The time and the
+/// sequence are mixed in, because a 64-bit seed would repeat after some billions of batches.
 pub(crate) fn message_id(seed: u64, now: Millis, sequence: u64) -> MessageId {
     let position = STEP.wrapping_mul(sequence);
     let high = mix(mix(seed).wrapping_add(position));

@@ -1,4 +1,10 @@
-//! Encodes a message as the value of a row.
+//! A message as the value of a row, for checkpoints and snapshots.
+//!
+//! A delta is taken between two entries, and must be quick. So a [`MessageRow`] only shares the
+//! payload and copies the small delivery history. It is encoded later, on another thread.
+//!
+//! The store can encode the whole message, or write the payload to a chunk (`chunk.rs`) and encode
+//! only the history. Blocks of shards, series and video use the same row, without a history.
 
 use std::sync::Arc;
 
@@ -25,7 +31,7 @@ pub struct MessageRow {
     origins: Option<Arc<Origins>>,
 }
 
-/// A message as a row holds it.
+/// The protobuf encoding of a message's row.
 #[derive(Clone, PartialEq, prost::Message)]
 struct MessageRecord {
     #[prost(bytes = "bytes", tag = "1")]
@@ -136,18 +142,18 @@ impl MessageRow {
         MessageRow { origins, ..self }
     }
 
-    /// The log entries that have parts of it. Only a new block in a delta knows them.
+    /// The log entries that contain parts of this block. Only a new block in a delta has them.
     pub fn origins(&self) -> &[Origin] {
         self.origins.as_ref().map_or(&[], |origins| &origins.0)
     }
 
-    /// Whether it is a block that is stored in a [`Run`](crate::Run).
+    /// Whether this is a block that the store adds to a [`Run`](crate::Run).
     pub fn joins_run(&self) -> bool {
         self.joins_run
     }
 
-    /// Whether it is a block of records. Its payload goes to a file even if it comes alone: a shard
-    /// keeps it for long, and would have all of them in memory otherwise.
+    /// Whether this is a block of records. The store writes even a single block to a payload file,
+    /// because blocks are kept for long and would otherwise fill the memory.
     pub fn is_block(&self) -> bool {
         self.is_block
     }
@@ -158,20 +164,19 @@ impl MessageRow {
         MessageRow::new(&message)
     }
 
-    /// The payload.
     pub(crate) fn into_payload(self) -> Payload {
         self.payload
     }
 
-    /// Its approximate memory, including the shared payload.
+    /// The approximate memory, including the shared payload.
     pub(crate) fn memory_bytes(&self) -> usize {
         usize::try_from(self.payload.memory_bytes()).unwrap_or(usize::MAX)
     }
 
-    /// The value as it is stored. Blocks on the disk if the payload is in a file.
+    /// Encodes the whole message. Blocks on the disk if the payload is in a file.
     ///
     /// # Panics
-    /// If the payload's file cannot be read: then nothing can be said about the message.
+    /// If the payload's file cannot be read.
     pub fn encode(&self) -> Bytes {
         self.try_encode().unwrap_or_else(|error| panic!("a message cannot be read: {error}"))
     }
@@ -198,8 +203,8 @@ impl MessageRow {
         Ok(record.encode_to_vec().into())
     }
 
-    /// Encodes only the delivery history, for a message whose payload is in a chunk. `None` if it
-    /// has none.
+    /// Encodes only the delivery history, for a message whose payload is in a chunk. Returns `None`
+    /// if the history is empty.
     pub fn encode_history(&self) -> Option<Bytes> {
         let record = self.history_record();
         (record != MessageRecord::default()).then(|| record.encode_to_vec().into())
@@ -230,12 +235,12 @@ impl MessageRow {
         self.payload = Payload::OnDisk(stored);
     }
 
-    /// Its approximate size.
+    /// The approximate size. For a block in a run, it is the size of the run's largest block.
     pub fn approximate_bytes(&self) -> u64 {
         self.payload.approximate_bytes()
     }
 
-    /// Its approximate size in a sum. A block of a run counts as the mean, not as the largest.
+    /// The approximate size, for use in sums. A block in a run counts as the run's mean.
     pub fn mean_bytes(&self) -> u64 {
         if let Payload::OnDisk(stored) = &self.payload
             && let Some(run) = stored.run()
@@ -267,7 +272,7 @@ impl MessageRow {
     /// Decodes a row value.
     ///
     /// # Errors
-    /// If it is corrupt.
+    /// If the value is corrupt.
     pub fn from_encoded(value: Bytes) -> Result<MessageRow, LoadError> {
         let record = MessageRecord::of(value)?;
         Ok(MessageRow {
@@ -277,7 +282,7 @@ impl MessageRow {
         })
     }
 
-    /// The message that a row's value holds.
+    /// Decodes a row value into a message for a backlog.
     pub(crate) fn decode(value: Bytes) -> Result<Message, LoadError> {
         MessageRecord::of(value)?.message()
     }

@@ -1,4 +1,7 @@
-//! A non-cryptographic bit mixer for ids and checksums.
+//! A non-cryptographic bit mixer for message ids and state digests.
+//!
+//! Its results are compared between replicas, so they must be equal on every platform and in every
+//! release. The standard library's hashers do not promise that.
 
 /// splitmix64's finisher: a bijection in which each input bit changes about half of the output.
 pub(crate) fn mix(mut bits: u64) -> u64 {

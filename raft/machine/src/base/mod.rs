@@ -1,5 +1,13 @@
-//! Building blocks shared by the state machines. Each converts itself to rows and tracks its
-//! changes since the last cut.
+//! The data structures that several state machines share.
+//!
+//! Most of them convert themselves to key-value rows, and track their changes since the last delta.
+//! A machine's checkpoint is then the sum of its parts' changes.
+//!
+//! - Retries and duplicates: `idempotency`, `dedup` and `sent_ids`, all stored in a `window`.
+//! - Messages: `message`, `message_id`, `message_row` and `payload`.
+//! - Payloads in files: `chunk`, `summary`, `run`, `blocks`, `origin` and `repair`.
+//! - Payloads in a bucket: `tier`.
+//! - Messages between groups: `outbox` and `inbox`.
 
 pub(crate) mod arn_partition;
 pub(crate) mod blocks;

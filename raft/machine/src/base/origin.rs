@@ -1,6 +1,7 @@
-//! Records which parts of a block were copied from which log entries.
+//! Records which parts of a shard's block were copied from which log entries.
 //!
-//! The store can then refer to the log instead of writing them again. Origins are local to the
+//! A record is already on disk in the log when a checkpoint stores its block. With these origins,
+//! the store can refer to the log instead of writing the same bytes again. Origins are local to the
 //! replica and not part of the state. A block without them is written whole.
 
 use std::ops::Range;
@@ -13,17 +14,14 @@ const PIECE_BYTES_MIN: usize = 128;
 
 /// A log entry, byte for byte as the log has it.
 pub struct LogEntry {
-    /// Its index.
     pub index: LogIndex,
-    /// Its bytes. Data is traced to it only if it is a slice of these.
+    /// The encoded entry. Data is traced to the entry only if it is a slice of this buffer.
     pub bytes: Bytes,
 }
 
 /// The parts of a block that came from one entry.
 pub struct Origin {
-    /// The entry's index.
     pub index: LogIndex,
-    /// The entry's length.
     pub entry_bytes: usize,
     /// Never empty. They have the same order in the block and in the entry, and do not overlap.
     pub pieces: Vec<Piece>,
@@ -32,11 +30,11 @@ pub struct Origin {
 /// Bytes that are in both a block and an entry.
 #[derive(Clone, Copy)]
 pub struct Piece {
-    /// Their offset in the block's file record.
+    /// The offset in the block's file record.
     pub in_record: u32,
-    /// Their offset in the entry.
+    /// The offset in the log entry.
     pub in_entry: u32,
-    /// Their length.
+    /// The length of the piece.
     pub bytes: u32,
 }
 
@@ -53,7 +51,8 @@ impl Origin {
 pub(crate) struct Origins(pub(crate) Vec<Origin>);
 
 impl Origins {
-    /// Notes that `data` was copied to offset `in_body` of the block, if it is a slice of `entry`.
+    /// Records that `data` was copied to offset `in_body` of the block, if it is a slice of
+    /// `entry`.
     pub(crate) fn note(&mut self, entry: &LogEntry, data: &[u8], in_body: usize) {
         let (all, part) = (entry.bytes.as_ptr_range(), data.as_ptr_range());
         if data.len() < PIECE_BYTES_MIN || part.start < all.start || part.end > all.end {

@@ -14,23 +14,23 @@ use raft_types::GroupId;
 use super::row::{Delta, LoadError, Row, number_in_key, numbered_key};
 use crate::tables;
 
-/// An entry, as its row holds it.
+/// An outbox entry that names its target.
 pub(crate) trait Outgoing: prost::Message + Default + Clone {
-    /// The group that it is for.
+    /// The group that must receive the entry.
     fn target(&self) -> GroupId;
 }
 
 /// The entries in transit. With another `TABLE`, it is a plain table of numbered rows.
 #[derive(Default)]
 pub(crate) struct Outbox<E, const TABLE: u8 = { tables::OUTBOX }> {
-    /// How many entries there have been.
+    /// The last number that was issued or skipped.
     count: u64,
     entries: BTreeMap<u64, E>,
-    /// Entries up to this number existed at the last cut.
+    /// Entries up to this number existed at the last delta.
     saved: u64,
-    /// Entries of the last cut that were removed since.
+    /// The numbers of saved entries that were removed since the last delta.
     gone: Vec<u64>,
-    /// Entries of the last cut that changed since.
+    /// The numbers of saved entries that changed since the last delta.
     touched: Vec<u64>,
 }
 
@@ -40,18 +40,19 @@ impl<E: prost::Message + Default, const TABLE: u8> Outbox<E, TABLE> {
         Outbox { count, saved: count, ..Outbox::default() }
     }
 
-    /// An outbox with the entries that `keep` returns, under their numbers. No cut has them yet.
+    /// Copies the entries that `keep` returns, with their numbers. All count as new for the next
+    /// delta.
     pub(crate) fn filtered(&self, keep: impl Fn(&E) -> Option<E>) -> Self {
         let entries = self.iter().filter_map(|(number, entry)| Some((number, keep(entry)?)));
         Outbox { count: self.count, entries: entries.collect(), ..Outbox::default() }
     }
 
-    /// How many entries there have been.
+    /// The last number that was issued or skipped.
     pub(crate) fn count(&self) -> u64 {
         self.count
     }
 
-    /// Entries on their way, by number.
+    /// The entries in transit, by ascending number.
     pub(crate) fn iter(&self) -> impl ExactSizeIterator<Item = (u64, &E)> + DoubleEndedIterator {
         self.entries.iter().map(|(number, entry)| (*number, entry))
     }
@@ -68,7 +69,7 @@ impl<E: prost::Message + Default, const TABLE: u8> Outbox<E, TABLE> {
         Some(entry)
     }
 
-    /// Adds an entry and gives its number.
+    /// Adds an entry and returns its number.
     pub(crate) fn push(&mut self, entry: E) -> u64 {
         self.count += 1;
         self.entries.insert(self.count, entry);
@@ -84,7 +85,7 @@ impl<E: prost::Message + Default, const TABLE: u8> Outbox<E, TABLE> {
         self.entries.get(&number)
     }
 
-    /// Changes an entry, if it is still on its way.
+    /// Changes an entry, unless it has been removed.
     pub(crate) fn change(&mut self, number: u64, change: impl FnOnce(&mut E)) {
         if let Some(entry) = self.entries.get_mut(&number) {
             change(entry);
@@ -116,7 +117,7 @@ impl<E: prost::Message + Default, const TABLE: u8> Outbox<E, TABLE> {
         rows.extend(self.iter().map(Self::row));
     }
 
-    /// The number after those that the last cut held.
+    /// The first number that was issued after the last delta.
     pub(crate) fn saved_end(&self) -> u64 {
         self.saved + 1
     }
@@ -127,7 +128,7 @@ impl<E: prost::Message + Default, const TABLE: u8> Outbox<E, TABLE> {
         there.map(|(number, entry)| (*number, Self::row((*number, entry))))
     }
 
-    /// Adds what changed since the last call.
+    /// Adds the rows that changed since the last call.
     pub(crate) fn take_delta(&mut self, delta: &mut Delta) {
         let gone = std::mem::take(&mut self.gone).into_iter();
         let gone = gone.map(|number| numbered_key(TABLE, number));
@@ -176,7 +177,7 @@ mod tests {
         }
     }
 
-    /// The numbers on their way to a target.
+    /// The numbers of the entries for a target.
     fn numbers(outbox: &Outbox<Note>, to: u64) -> Vec<u64> {
         let sent = outbox.sent_to(GroupId(to), u64::MAX);
         sent.map(|(number, _)| number).collect()
@@ -192,8 +193,8 @@ mod tests {
                 outbox.push(Note { to });
             }
         }
-        // Target 4 does not answer. What the others take in is sent twice, as if the first answer
-        // had been lost.
+        // Target 4 does not answer. The others get each entry twice, as if their first answer was
+        // lost.
         for to in 0..4 {
             for number in [numbers(&outbox, to), numbers(&outbox, to)].concat() {
                 arrived[to as usize] += u32::from(inboxes[to as usize].arrives(1, number));

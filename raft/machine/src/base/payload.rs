@@ -4,8 +4,9 @@
 //! incoming batch would keep the whole batch alive.
 //!
 //! A long backlog would not fit into memory, so a payload may be evicted once a checkpoint has
-//! written it to a file. Only what delivery decisions need stays. A payload's location is local to
-//! the replica and not part of the state. Applying entries never reads a file.
+//! written it to a file. Only its location, send time and message group stay in memory, which is
+//! enough to choose messages. So applying entries never reads a file. A payload's location is local
+//! to the replica and not part of the state.
 
 use std::io;
 use std::ops::Range;
@@ -33,18 +34,16 @@ pub(crate) struct PayloadFields<'a> {
 /// A message's immutable part. Clones share it.
 #[derive(Clone)]
 pub(crate) enum Payload {
-    /// In memory.
     InMemory(Packed),
-    /// In a file.
     OnDisk(Stored),
 }
 
-/// A payload in one piece.
+/// A payload in memory, packed into one allocation.
 #[derive(Clone)]
 pub(crate) struct Packed {
-    /// Id (16 bytes), time (8), the lengths of group, deduplication id and body (4 each), all
-    /// little-endian, then these three and the attributes. Files of payloads have this layout, too;
-    /// rows have their own.
+    /// The header has the id (16 bytes), the time (8), and the lengths of the group, deduplication
+    /// id and body (4 each). Those three and the attributes follow. Numbers are little-endian.
+    /// Payload files use this layout too, but rows do not.
     bytes: Bytes,
 }
 
@@ -52,9 +51,9 @@ pub(crate) struct Packed {
 #[derive(Clone)]
 pub struct Stored {
     pub(crate) file: Arc<dyn DiskFile>,
-    /// Where its record begins. In a run: its index in the list.
+    /// The record's offset in the file. For a block in a run (`run.rs`), its index in the list.
     pub(crate) at: u32,
-    /// The record's length: a checksum and the packed payload. In a run: an upper bound.
+    /// The length of the record: a checksum and the packed payload. In a run, an upper bound.
     pub(crate) length: u32,
     pub(crate) sent: Millis,
     pub(crate) label: Label,
@@ -84,7 +83,7 @@ const ID: Range<usize> = 0..16;
 const SENT: Range<usize> = 16..24;
 const LENGTHS: [Range<usize>; 3] = [24..28, 28..32, 32..36];
 const HEADER: usize = 36;
-/// Before each packed payload in a file: its CRC-32C.
+/// The size of the CRC-32C that precedes each packed payload in a file.
 const CHECKSUM: usize = 4;
 /// Where the body of [`Payload::of_parts`] begins in its file record.
 pub(super) const BLOCK_BODY_AT: usize = CHECKSUM + HEADER;
@@ -103,7 +102,8 @@ impl Payload {
         Payload::pack(MessageId::default(), sent, [0, 0, length], parts)
     }
 
-    /// Copies parts into one piece. The lengths are those of group, deduplication id and body.
+    /// Copies parts into one allocation. `lengths` are those of the group, deduplication id and
+    /// body.
     fn pack<'a>(
         id: MessageId,
         sent: Millis,
@@ -123,7 +123,6 @@ impl Payload {
         Payload::InMemory(Packed { bytes })
     }
 
-    /// When it was sent.
     pub(crate) fn sent(&self) -> Millis {
         match self {
             Payload::InMemory(packed) => packed.sent(),
@@ -131,7 +130,7 @@ impl Payload {
         }
     }
 
-    /// Its message group; empty for none.
+    /// The message group, or an empty string.
     pub(crate) fn group(&self) -> &str {
         match self {
             Payload::InMemory(packed) => packed.group(),
@@ -173,8 +172,8 @@ impl Payload {
 }
 
 impl Stored {
-    /// Added to the offset of a record that is stored as a recipe. The file's handle assembles such
-    /// a record, which must be read alone and from its start.
+    /// A flag in the offset of a record that is stored as a *recipe*: references to bytes in the
+    /// log. The file's handle assembles such a record, which must be read alone and from its start.
     pub const RECIPE: u32 = 1 << 31;
 
     /// Whether `length` is a valid record length.
@@ -182,7 +181,7 @@ impl Stored {
         length as usize >= CHECKSUM + HEADER
     }
 
-    /// The run that it is in.
+    /// The run that contains this block, if any.
     pub(crate) fn run(&self) -> Option<&Arc<Run>> {
         match &self.label {
             Label::Run(run) => run.as_ref(),
@@ -193,7 +192,7 @@ impl Stored {
     /// Reads several payloads that have no [`Run`], in order. Neighbours in a file share one read.
     pub(crate) fn read_all(payloads: &[Stored]) -> io::Result<Vec<Packed>> {
         Stored::read_in_place(payloads).or_else(|_| {
-            // Each is tried, so that all damage is reported at once.
+            // Every payload is read, so that all damage is reported at once.
             let each: Vec<_> = payloads.iter().map(Stored::read).collect();
             each.into_iter().collect()
         })
@@ -215,7 +214,7 @@ impl Stored {
         Ok(packed)
     }
 
-    /// For each run of payloads in one file: the file, and the range that has them.
+    /// For each stretch of payloads in one file, returns the file and the range that covers them.
     pub fn spans<'a>(
         payloads: impl Iterator<Item = &'a Stored>,
     ) -> Vec<(Arc<dyn DiskFile>, Range<u64>)> {
@@ -284,18 +283,17 @@ impl Packed {
         is_intact.then(|| Packed { bytes: Bytes::copy_from_slice(bytes) }).filter(Packed::is_sound)
     }
 
-    /// Appends its file record to `to`.
+    /// Appends the file record, a checksum and the payload, to `to`.
     pub(crate) fn write_record(&self, to: &mut Vec<u8>) {
         to.extend_from_slice(&crc32c::crc32c(&self.bytes).to_le_bytes());
         to.extend_from_slice(&self.bytes);
     }
 
-    /// The two parts of its file record.
+    /// The two parts of the file record: the checksum and the payload.
     pub(super) fn record(&self) -> ([u8; CHECKSUM], &[u8]) {
         (crc32c::crc32c(&self.bytes).to_le_bytes(), &self.bytes)
     }
 
-    /// Its parts.
     pub(crate) fn fields(&self) -> PayloadFields<'_> {
         let [group, deduplication_id, body] = self.ranges();
         PayloadFields {
@@ -308,7 +306,7 @@ impl Packed {
         }
     }
 
-    /// Id, body and attributes, without copying them.
+    /// Returns the id, the body and the attributes, without copying them.
     pub(crate) fn shared(&self) -> [Bytes; 3] {
         let [_, _, body] = self.ranges();
         let all = &self.bytes;
@@ -324,7 +322,7 @@ impl Packed {
         self.text(group)
     }
 
-    /// Whether its lengths and strings are valid.
+    /// Whether the lengths fit the buffer, and the strings are UTF-8.
     fn is_sound(&self) -> bool {
         self.bytes.len() >= HEADER
             && self.ranges()[2].end <= self.bytes.len()
@@ -333,7 +331,7 @@ impl Packed {
                 .all(|text| std::str::from_utf8(&self.bytes[text.clone()]).is_ok())
     }
 
-    /// Where group, deduplication id and body are.
+    /// The byte ranges of the group, the deduplication id and the body.
     fn ranges(&self) -> [Range<usize>; 3] {
         let mut end = HEADER;
         LENGTHS.map(|length| {

@@ -1,4 +1,7 @@
-//! Verifies payloads, and the copies that replace damaged ones.
+//! Verifies payloads in files, and the copies that replace damaged ones.
+//!
+//! A replica repairs a damaged payload with a copy from a peer (`raft/src/groups/repair.rs`). Only
+//! this crate knows the format of a payload's record, so the checks and conversions are here.
 //!
 //! A *placeholder* stands for a payload of which no copy is left, once an operator has accepted the
 //! loss. It has no body, and readers skip it.
@@ -13,11 +16,11 @@ use super::message_id::MessageId;
 use super::message_row::MessageRow;
 use super::payload::{BLOCK_BODY_AT, Packed, Payload, PayloadFields, Stored};
 
-/// The id of a placeholder. No message has it, because it is no valid UUID.
+/// The id of a placeholder. No message has this id, because it is not a version 4 UUID.
 const LOST: MessageId = [0xff; 16];
 
 impl Stored {
-    /// Where its record is in its file. It must have no run.
+    /// The byte range of the record in its file. The payload must not be in a run.
     pub fn range(&self) -> Range<u64> {
         u64::from(self.at)..u64::from(self.at) + u64::from(self.length)
     }
@@ -30,7 +33,8 @@ impl Stored {
         Stored::read_all(payloads).map(drop)
     }
 
-    /// Whether `record` has a valid checksum, and all that the list says of this payload.
+    /// Whether `record` has a valid checksum, and this payload's length, send time and message
+    /// group.
     pub fn matches(&self, record: &[u8]) -> bool {
         self.unpack(record).is_ok_and(|packed| {
             let (copy, own) = (Payload::InMemory(packed), Payload::OnDisk(self.clone()));
@@ -39,16 +43,16 @@ impl Stored {
         })
     }
 
-    /// Reads its record, as [`MessageRow::record`] does.
+    /// Reads the record, as [`MessageRow::record`] does.
     ///
     /// # Errors
-    /// If it is damaged.
+    /// If the record is damaged.
     pub fn record(&self) -> io::Result<Vec<u8>> {
         MessageRow::unreceived(Payload::OnDisk(self.clone())).record()
     }
 
-    /// The record of its placeholder, padded to its own length. Sizes decide what a machine drops
-    /// and where it cuts slices, so they must not change when a replica copies the payload.
+    /// Builds a placeholder's record, padded to this payload's length. Sizes decide what a machine
+    /// drops and where its slices end, so they must not change when a replica copies the payload.
     pub fn placeholder(&self) -> Vec<u8> {
         let own = Payload::OnDisk(self.clone());
         let padding = (self.length as usize).saturating_sub(BLOCK_BODY_AT + own.group().len());
@@ -78,7 +82,7 @@ impl Packed {
 }
 
 impl Payload {
-    /// Whether it is a placeholder, as far as that is known without reading it.
+    /// Whether this is a placeholder, as far as that is known without reading the file.
     pub(crate) fn is_known_placeholder(&self) -> bool {
         match self {
             Payload::InMemory(packed) => packed.is_placeholder(),
@@ -88,7 +92,7 @@ impl Payload {
 }
 
 impl MessageRow {
-    /// A row with the payload of a record, unless that is damaged.
+    /// Builds a row from a file record. Returns `None` if the record is damaged.
     pub fn of_record(record: &[u8]) -> Option<MessageRow> {
         Some(MessageRow::unreceived(Payload::InMemory(Packed::from_record(record)?)))
     }
@@ -98,12 +102,11 @@ impl MessageRow {
         MessageRow::unreceived(placeholder(sent, group, 0))
     }
 
-    /// When its payload was sent.
     pub fn sent(&self) -> Millis {
         self.payload().sent()
     }
 
-    /// Where its payload is, unless it is in memory.
+    /// The payload's location in a file, or `None` if it is in memory.
     pub fn stored(&self) -> Option<&Stored> {
         match self.payload() {
             Payload::OnDisk(stored) => Some(stored),
@@ -111,7 +114,7 @@ impl MessageRow {
         }
     }
 
-    /// Its payload with a checksum, as files have it. It is the same on all replicas.
+    /// Returns the payload with its checksum, as files store it. It is the same on all replicas.
     ///
     /// # Errors
     /// If the payload's file cannot be read.

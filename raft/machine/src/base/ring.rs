@@ -1,8 +1,10 @@
-//! A queue of consecutively numbered entries.
+//! A FIFO queue of consecutively numbered entries that tracks its changes for checkpoints.
 //!
-//! Entries change only at the ends, so the changes since a checkpoint are two ranges of numbers.
-//! Entries are stored in blocks, so a large ring never reallocates at once. Blocks are shared with
-//! readers and copied on write.
+//! Entries are added at the back and removed from the front. So the changes since the last delta
+//! are just two ranges of numbers, and need no tracking for each entry.
+//!
+//! Entries are stored in blocks, so a large ring never reallocates all of them at once. Blocks are
+//! copied on write, so a checkpoint can share them and encode them on another thread.
 
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -18,11 +20,11 @@ pub(crate) const NUMBERS_END: u64 = 1 << 60;
 
 /// The entries with numbers `first..end`.
 pub(crate) struct Ring<T> {
-    /// None of them is empty.
+    /// No block is empty.
     blocks: Blocks<T>,
     first: u64,
     len: usize,
-    /// The numbers that the last cut held.
+    /// The numbers that existed at the last delta.
     saved: Range<u64>,
 }
 
@@ -34,11 +36,11 @@ pub(crate) struct Shared<T> {
     first: u64,
 }
 
-/// The changes since the last cut.
+/// The changes since the last delta.
 pub(crate) struct RingChanges {
-    /// Numbers that were in the last cut and are gone.
+    /// The numbers that existed at the last delta, and have been removed.
     pub(crate) gone: Range<u64>,
-    /// Numbers that are new.
+    /// The numbers that were added.
     pub(crate) new: Range<u64>,
 }
 
@@ -100,7 +102,8 @@ impl<T: Clone> Ring<T> {
         Shared { blocks: std::mem::take(&mut self.blocks), first }
     }
 
-    /// The entries as they are now, as a cut of all of them. Costs as much as there are blocks.
+    /// Shares all entries, and marks them as saved. The cost is proportional to the number of
+    /// blocks.
     pub(crate) fn take_whole(&mut self) -> Shared<T> {
         self.saved = self.numbers();
         Shared { blocks: self.blocks.clone(), first: self.first }
@@ -116,7 +119,7 @@ impl<T: Clone> Ring<T> {
         }
     }
 
-    /// Like `get`, but mutable. The change is not tracked for the next cut.
+    /// Like `get`, but mutable. The change is not tracked for the next delta.
     pub(crate) fn get_mut(&mut self, number: u64) -> Option<&mut T> {
         let at = usize::try_from(number.checked_sub(self.first)?).ok()?;
         let first = self.blocks.front()?.len();
@@ -132,7 +135,6 @@ impl<T: Clone> Ring<T> {
         self.first + self.len as u64
     }
 
-    /// How many entries there are.
     pub(crate) fn len(&self) -> usize {
         self.len
     }
@@ -142,7 +144,7 @@ impl<T: Clone> Ring<T> {
         self.first..self.end()
     }
 
-    /// The number after those that the last cut held.
+    /// The first number that no delta has covered yet.
     pub(crate) fn saved_end(&self) -> u64 {
         self.saved.end
     }
@@ -155,17 +157,17 @@ impl<T: Clone> Ring<T> {
         RingChanges { gone: saved.start..self.first.min(saved.end), new: begin..end }
     }
 
-    /// How many entries are new since the last cut.
+    /// The number of entries added since the last delta.
     pub(crate) fn new_entries(&self) -> usize {
         (self.end() - self.saved.end.max(self.first)) as usize
     }
 
-    /// How many entries of the last cut are gone.
+    /// The number of saved entries removed since the last delta.
     pub(crate) fn gone_entries(&self) -> usize {
         self.first.min(self.saved.end).saturating_sub(self.saved.start) as usize
     }
 
-    /// A ring of loaded entries, which must be all up to `end`. They count as saved.
+    /// Builds a ring from entries that must be consecutive up to `end`. They count as saved.
     pub(crate) fn load(mut entries: Vec<(u64, T)>, end: u64) -> Result<Ring<T>, LoadError> {
         if end >= NUMBERS_END {
             return Err(LoadError::Damaged(format!("{end} as the number of the next entry")));
@@ -193,7 +195,7 @@ mod tests {
     fn a_ring_of_many_blocks_is_a_ring() {
         let mut ring = Ring::new();
         let mut first = 0;
-        // Grows to some blocks, and shrinks to nothing, again and again.
+        // The ring repeatedly grows to several blocks, and shrinks to nothing.
         for round in 0..10_000_u64 {
             assert_eq!(ring.push(round), round);
             let gone = match round % 4_000 {

@@ -1,7 +1,8 @@
-//! Machines export their state as key-value rows.
+//! Rows and deltas: the form in which every machine exports its state.
 //!
-//! Checkpoints, snapshots and replica verification all work on rows, and know nothing about queues.
-//! `store` decides where rows are kept.
+//! A *row* is a key and a value. A *delta* lists the rows that were written or removed since the
+//! previous delta. Checkpoints, snapshots and replica verification all work on these, so they need
+//! to know nothing about queues or topics. `raft/src/store` decides where rows are kept.
 
 use bytes::{BufMut, Bytes, BytesMut};
 use rustc_hash::FxHashSet;
@@ -15,7 +16,6 @@ use super::mix::mix;
 pub struct Row {
     /// The key, unique within the group.
     pub key: Bytes,
-    /// The value.
     pub value: RowValue,
 }
 
@@ -26,7 +26,7 @@ impl Row {
 }
 
 impl Row {
-    /// Its approximate encoded size.
+    /// The approximate encoded size.
     pub fn approximate_bytes(&self) -> usize {
         self.key.len().saturating_add(self.value.approximate_bytes())
     }
@@ -38,18 +38,17 @@ impl From<(Bytes, Bytes)> for Row {
     }
 }
 
-/// A row's value, encoded as late as possible: cutting a checkpoint happens between two entries
-/// and must not copy bodies; encoding happens on the checkpoint's own thread.
+/// A row's value, encoded as late as possible. A delta is taken between two entries, and must not
+/// copy bodies. The checkpoint's own thread encodes them.
 #[derive(Clone)]
 pub enum RowValue {
-    /// Already bytes.
     Encoded(Bytes),
-    /// A message, shared with the machine; `queue` encodes it.
+    /// A message whose payload is shared with the machine.
     Message(MessageRow),
 }
 
 impl RowValue {
-    /// Its approximate encoded size.
+    /// The approximate encoded size.
     pub fn approximate_bytes(&self) -> usize {
         match self {
             RowValue::Encoded(value) => value.len(),
@@ -66,10 +65,10 @@ impl RowValue {
         }
     }
 
-    /// The value as it is stored, unless it lacks a payload that cannot be read.
+    /// Encodes the value. Blocks on the disk if its payload is in a file.
     ///
     /// # Errors
-    /// If it does.
+    /// If that file cannot be read.
     pub fn try_encode(&self) -> std::io::Result<Bytes> {
         match self {
             RowValue::Encoded(bytes) => Ok(bytes.clone()),
@@ -77,7 +76,7 @@ impl RowValue {
         }
     }
 
-    /// The value as it is stored.
+    /// Like `try_encode`, but panics if a payload cannot be read.
     pub fn encode(&self) -> Bytes {
         match self {
             RowValue::Encoded(bytes) => bytes.clone(),
@@ -86,14 +85,14 @@ impl RowValue {
     }
 }
 
-/// The changes to a machine since the last cut.
+/// The changes to a machine's rows since its previous delta.
 #[derive(Clone, Default)]
 pub struct Delta {
     /// Whether all existing rows are removed first.
     pub clear: bool,
     /// Rows to write.
     pub puts: Vec<Row>,
-    /// Keys to remove. No key stands both here and in `puts`.
+    /// Keys to remove. No key is both here and in `puts`.
     pub deletes: Vec<Bytes>,
 }
 
@@ -128,7 +127,7 @@ impl Delta {
             whole.puts.append(&mut before.puts);
             whole.deletes.append(&mut before.deletes);
             if before.clear {
-                // There is nothing to delete where all rows go first.
+                // Deletes are redundant, because all rows are removed first.
                 whole.clear = true;
                 whole.deletes.clear();
                 break;
@@ -137,7 +136,7 @@ impl Delta {
         whole
     }
 
-    /// Its approximate memory, including the shared payload.
+    /// The approximate memory, including the shared payloads.
     pub fn memory_bytes(&self) -> usize {
         let puts = self.puts.iter();
         let puts = puts.map(|row| size_of::<Row>() + row.key.len() + row.value.memory_bytes());
@@ -163,12 +162,11 @@ impl DeferredRows {
         self.0.extend(more.0);
     }
 
-    /// Whether there are none.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// The delta with these rows.
+    /// Builds the rows, and adds them to `delta`.
     pub fn add_to(self, mut delta: Delta) -> Delta {
         for rows in self.0 {
             delta.puts.extend(rows());
@@ -192,12 +190,12 @@ pub enum LoadError {
 }
 
 impl LoadError {
-    /// For a value that is no valid protobuf of its table.
+    /// The error for a row whose value cannot be decoded.
     pub(crate) fn undecodable(table: u8, error: prost::DecodeError) -> LoadError {
         LoadError::Damaged(format!("a row of table {table:#04x} cannot be decoded: {error}"))
     }
 
-    /// For a table that a later version may have added.
+    /// The error for an unknown table, which a later version may have added.
     pub(crate) fn unknown_table(table: Option<&u8>, of: &str) -> LoadError {
         match table {
             Some(table) => LoadError::TooNew(format!(
@@ -207,7 +205,7 @@ impl LoadError {
         }
     }
 
-    /// For a format that is not the one which this version reads.
+    /// The error for a format version other than the one that this release reads.
     pub(crate) fn format(of: &str, found: u32, known: u32) -> LoadError {
         let what = format!("format {found} of {of}, and this version reads {known}");
         match found > known {
@@ -232,7 +230,7 @@ pub fn numbered_key(table: u8, number: u64) -> Bytes {
     Bytes::copy_from_slice(&key)
 }
 
-/// The number in such a key.
+/// Parses the number in a key from [`numbered_key`].
 pub fn number_in_key(key: &[u8]) -> Result<u64, LoadError> {
     let number = key.get(1..).and_then(|rest| <[u8; 8]>::try_from(rest).ok());
     number.map(u64::from_be_bytes).ok_or_else(|| {
@@ -249,7 +247,7 @@ pub(crate) fn named_key(table: u8, parts: &[&str]) -> Bytes {
     key.freeze()
 }
 
-/// Checksum over keys and values in their order.
+/// Computes a checksum over the keys and values. It depends on the order of the rows.
 pub(crate) fn digest(rows: &[Row]) -> u64 {
     let mut state = rows.len() as u64;
     for row in rows {

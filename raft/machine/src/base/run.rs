@@ -1,6 +1,8 @@
-//! A run is a chunk of consecutive blocks whose list stays in the file.
+//! A run describes many consecutive blocks in a payload file, in constant memory.
 //!
-//! It takes the same memory for any number of blocks. In return, each read fetches the list first.
+//! A chunk (`chunk.rs`) has a list with the offset of each payload. A video stream has too many
+//! blocks to keep those lists in memory. A run keeps only the list's location and checksum. In
+//! return, each read of a block fetches the list first.
 
 use std::io;
 use std::ops::Range;
@@ -19,9 +21,9 @@ pub struct Run {
     file: Arc<dyn DiskFile>,
     pub(super) list_at: u64,
     list_checksum: u32,
-    /// The blocks that it was written with. The oldest may have been dropped since.
+    /// The numbers of all blocks in the file's list. The oldest may have been dropped since.
     pub(super) numbers: Range<u64>,
-    /// The bytes of all their records.
+    /// The total size of the blocks' records.
     pub(super) bytes: u64,
     record_bytes_max: u32,
 }
@@ -57,10 +59,10 @@ impl Run {
         Ok(Arc::new(run))
     }
 
-    /// Refers to one of its blocks.
+    /// Returns a handle for reading one block.
     ///
     /// # Panics
-    /// If it has no such block.
+    /// If the run has no such block.
     pub fn block(self: &Arc<Run>, number: u64) -> Stored {
         assert!(self.numbers.contains(&number), "the run lacks block {number}");
         Stored {
@@ -72,7 +74,7 @@ impl Run {
         }
     }
 
-    /// Reads the list, and returns the record of its entry at `index`.
+    /// Reads the list from the file, and returns the location of the block at `index`.
     pub(super) fn locate(&self, index: u32) -> io::Result<Stored> {
         let invalid = || io::Error::new(io::ErrorKind::InvalidData, damaged().to_string());
         let bytes = (self.numbers.end - self.numbers.start) as usize * ENTRY_BYTES;

@@ -1,4 +1,8 @@
-//! The cached reply to a send or a publish.
+//! The cached reply to a send or a publish, in a compact form.
+//!
+//! A retried call must get the same message ids as its first attempt (`idempotency.rs`). A busy
+//! queue caches millions of these replies. Ids are derived from the batch's seed and time
+//! (`message_id.rs`), so the cache usually stores only those inputs and derives the ids again.
 
 use std::ops::Range;
 
@@ -15,12 +19,13 @@ use crate::command::queue::{Sent, SentEntry};
 pub(crate) enum SentIds {
     /// All messages were new, which is the common case. Their ids are derived again.
     Run { count: u8, now: Millis, seed: u64, first: u64 },
-    /// Some were duplicates.
+    /// Some messages were duplicates, so each id is stored.
     Listed(Vec<Original>),
 }
 
 impl SentIds {
-    /// The ids in a reply. The call has `added` these sequences, in a batch with `now` and `seed`.
+    /// Compacts a reply. `added` has the sequences that the call added, in a batch with `now` and
+    /// `seed`.
     pub(crate) fn of(sent: &Sent, added: Range<u64>, now: Millis, seed: u64) -> SentIds {
         match u8::try_from(added.end - added.start) {
             Ok(count) if count > 0 && usize::from(count) == sent.entries.len() => {
@@ -40,7 +45,7 @@ impl SentIds {
         }
     }
 
-    /// The reply again.
+    /// Rebuilds the reply for a retry.
     pub(crate) fn reply(self) -> Sent {
         Sent { entries: self.originals().iter().map(SentEntry::from).collect() }
     }
@@ -52,8 +57,9 @@ fn original(entry: &SentEntry) -> Original {
     Original { id, sequence: entry.sequence }
 }
 
-/// A list is a zero and its items. A run is its fields, big-endian, and the last one has no leading
-/// zeros. So the runs of one batch usually differ only in their last byte.
+/// `Listed` is encoded as a zero and its items. `Run` is encoded as its fields, big-endian, and the
+/// last field has no leading zeros. So the replies of one batch usually differ only in their last
+/// byte, and the window stores the common prefix once.
 impl Remember for SentIds {
     fn write(&self, bytes: &mut Vec<u8>) {
         match self {

@@ -1,15 +1,16 @@
-//! Applies new settings before a batch drops expired data.
+//! Lets a machine apply new settings before a batch drops expired data.
 //!
-//! A leader puts the catalog's newer settings at the front of its next batch. For a quiet group,
-//! that same batch might otherwise drop data under the old retention.
+//! A machine normally drops expired data before it applies a batch's commands. A leader puts the
+//! catalog's newer settings at the front of its next batch. If they lengthen the retention of a
+//! quiet group, that same batch would otherwise drop data under the old retention.
 
 use bytes::Bytes;
 
 use crate::MachineKind;
 use crate::command::{operation_tag, raised_level};
 
-/// Splits a batch's commands into those that come before the expiry, and the others. The first part
-/// is empty, or ends with the settings.
+/// Splits a batch's commands into those to apply before the expiry, and the rest. The first part is
+/// empty, or ends with the settings. Only commands that raise the level may precede them.
 pub(crate) fn split_leading(
     kind: MachineKind,
     commands: &[Bytes],

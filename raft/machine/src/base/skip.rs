@@ -1,4 +1,4 @@
-//! Skips numbers after a recovery (`group/epoch.rs`).
+//! Skips sequence numbers after a group was recovered from one replica (`raft/src/group/epoch.rs`).
 //!
 //! The surviving replica may lack the end of the log, while other groups and clients remember the
 //! numbers that it issued. A queue would drop a new message with such a number as a duplicate, and
@@ -9,7 +9,7 @@
 /// takes 100,000 messages a second needs 127 days for that many.
 pub(crate) const STEP: u64 = 1 << 40;
 
-/// Later epochs skip nothing, because a queue's sequences must fit in 48 bits (`base/message.rs`).
+/// Later recoveries skip nothing, because a queue's sequences must fit in 48 bits (`message.rs`).
 const EPOCHS_MAX: u64 = 250;
 
 /// The number of recoveries that a machine must still skip numbers for: 1 to 250.
@@ -17,7 +17,7 @@ const EPOCHS_MAX: u64 = 250;
 pub struct Skip(u64);
 
 impl Skip {
-    /// The skip that is due when a machine's epoch changes.
+    /// The skip that is due when a group's epoch, its count of recoveries, changes.
     pub fn between(before: u64, after: u64) -> Option<Skip> {
         let epochs = after.min(EPOCHS_MAX).saturating_sub(before.min(EPOCHS_MAX));
         (epochs > 0).then_some(Skip(epochs))
@@ -38,7 +38,7 @@ impl Skip {
     pub(crate) const ONCE: Skip = Skip(1);
 }
 
-/// Whether `next` is `expected`, or lies whole steps beyond it.
+/// Whether `next` equals `expected`, or exceeds it by a multiple of [`STEP`].
 pub(crate) fn follows(expected: u64, next: u64) -> bool {
     next.checked_sub(expected).is_some_and(|gap| gap.is_multiple_of(STEP))
 }

@@ -1,8 +1,12 @@
-//! A summary is a chunk's list in a few bits for each message.
+//! A compressed form of a chunk's list, which takes a few bits for each message.
 //!
-//! Neighbours have similar sequences, send times, offsets and lengths. Each of these columns is a
-//! straight line, plus bit-packed deviations from it. Nothing is lost, and any entry can be read in
-//! constant time. So a payload is found without reading the list.
+//! A chunk (`chunk.rs`) is a set of payloads in a file, and its list says where each one is. A
+//! queue with a long backlog keeps only summaries in memory, and still finds any payload without
+//! reading a list.
+//!
+//! Neighbouring messages have similar sequences, send times, offsets and lengths. Each of these
+//! columns is stored as a straight line, plus bit-packed deviations from it. The encoding is
+//! lossless, and any entry can be read in constant time.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -93,7 +97,6 @@ impl ChunkSummary {
         }
     }
 
-    /// The number of entries.
     pub(crate) fn count(&self) -> u64 {
         self.count.into()
     }
@@ -115,7 +118,7 @@ impl ChunkSummary {
         !self.names.is_empty()
     }
 
-    /// Its sequences, if they have no gaps.
+    /// The range of the sequences, if they have no gaps.
     pub(crate) fn consecutive(&self) -> Option<Range<u64>> {
         let Column { base, step, bits, .. } = self.sequence;
         (step == 1 && bits == 0).then_some(base..base.checked_add(self.count())?)
@@ -137,7 +140,7 @@ impl ChunkSummary {
         low
     }
 
-    /// An entry's payload, if the chunk is in `file`.
+    /// The location of an entry's payload, given the chunk's `file`.
     pub(crate) fn stored(&self, index: u64, file: &Arc<dyn DiskFile>) -> Stored {
         let group = self.group.get(index);
         let [start, end] = [group, group.wrapping_add(1)].map(|at| self.name_at.get(at) as usize);
@@ -191,7 +194,7 @@ impl Column {
         Column { base, step, bits, words }
     }
 
-    /// Never panics, whatever was decoded.
+    /// Returns the value at `index`. This never panics, even for a corrupt column.
     fn get(&self, index: u64) -> u64 {
         let line = self.base.wrapping_add(self.step.wrapping_mul(index));
         if self.bits == 0 {

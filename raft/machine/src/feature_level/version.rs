@@ -1,5 +1,7 @@
-//! What a node says of itself in [`NodeRecord::version`]: its release, its level, and whether an
-//! operator holds it.
+//! The version string that a node registers in [`NodeRecord::version`].
+//!
+//! It has the node's release, its highest feature level, and whether an operator holds the level.
+//! The catalog raises the cluster's level only if all nodes know the new one, and none is held.
 //!
 //! All three are in one string, such as `0.2.0+level.1.held`. The part after `+` is Semantic
 //! Versioning's build metadata.

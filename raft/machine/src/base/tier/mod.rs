@@ -1,11 +1,12 @@
-//! Tiered storage: the oldest blocks of a group are in the objects of a bucket.
+//! Tiered storage moves a group's oldest blocks from the nodes' disks to objects in a bucket.
 //!
-//! The leader writes consecutive blocks to an object ([`Upload`]), and proposes a command. Each
-//! replica then drops these blocks, and keeps 64 bytes for the object ([`Objects`]). A read names
-//! the ranges that it needs ([`RemoteRead`]). The node does the I/O and the encryption.
+//! Long retention then needs little local disk space. The leader writes consecutive blocks to an
+//! object ([`Upload`]), and proposes a command. Each replica then drops these blocks, and keeps 64
+//! bytes for the object ([`Objects`]). A read names the byte ranges that it needs ([`RemoteRead`]).
+//! The node does the I/O and the encryption, so the machine stays pure.
 //!
-//! An object has its blocks as a payload file has them, and then an index. Replicas keep the
-//! checksum of the index, which has the checksum of each block.
+//! An object contains its blocks in the format of payload files, and then an index. Replicas keep
+//! the checksum of the index, which has the checksum of each block.
 
 use std::fmt;
 use std::str::FromStr;
@@ -47,26 +48,25 @@ pub struct ObjectId {
     pub nonce: u64,
 }
 
-/// What the node needs to read an object.
+/// The information that a node needs to read an object.
 #[derive(Clone, Copy)]
 pub struct ObjectRef {
-    /// Its name.
     pub id: ObjectId,
-    /// Its size before encryption.
+    /// The size before encryption.
     pub bytes: u64,
-    /// Its key, if it is encrypted.
+    /// The encryption key, if the object is encrypted.
     pub key: Option<[u8; 32]>,
-    /// Where its index begins.
+    /// The offset of the index.
     pub index_at: u32,
-    /// The CRC-32C of its index.
+    /// The CRC-32C of the index.
     pub index_checksum: u32,
-    /// The number of its first record, message or block of video.
+    /// The number of the object's first record, message or video block.
     pub first: u64,
-    /// The number after its last one.
+    /// One more than the object's last number.
     pub end: u64,
-    /// When the first one arrived.
+    /// When the object's oldest data arrived.
     pub oldest: Millis,
-    /// When the last one arrived.
+    /// When the object's newest data arrived.
     pub newest: Millis,
 }
 
@@ -74,11 +74,11 @@ pub struct ObjectRef {
 pub(crate) trait Tiered {
     fn objects(&self) -> &Objects;
 
-    /// The local blocks that may go once they are old enough, oldest first.
+    /// The local blocks that may be uploaded once they are old enough, oldest first.
     fn candidates(&self) -> Box<dyn Iterator<Item = (Extent, Payload)> + '_>;
 }
 
-/// The end of an object. Its entries are in the order of the blocks.
+/// The index at the end of an object. It has one entry for each block, in order.
 #[derive(Clone, PartialEq, prost::Message)]
 struct Index {
     #[prost(message, repeated, tag = "1")]
@@ -91,7 +91,7 @@ struct Entry {
     extent: Extent,
     #[prost(uint32, tag = "2")]
     bytes: u32,
-    /// The block's record begins with it.
+    /// The checksum with which the block's record must begin.
     #[prost(fixed32, tag = "3")]
     checksum: u32,
 }

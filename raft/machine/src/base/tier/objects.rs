@@ -1,7 +1,12 @@
-//! The table of a group's objects.
+//! The replicated table of the objects that hold a group's oldest blocks in a bucket.
 //!
-//! Row 0 has the counters and the key. Each other row has up to 64 objects, because loading takes
-//! about 300 bytes for a row of any size. A group that never used a sequence has no rows.
+//! Reads find their object here, and the node asks here which objects it may delete. Each upload
+//! uses the table's current *sequence*. A command takes effect only at that sequence, and raises
+//! it. So a late proposal cannot commit an object that was already judged to be garbage.
+//!
+//! Row 0 has the counters and the encryption key. Each other row is a page of up to 64 objects,
+//! because loading takes about 300 bytes for a row of any size. A group that never used a sequence
+//! has no rows.
 
 use std::ops::Range;
 
@@ -23,9 +28,9 @@ const PAGE_OBJECTS: usize = 64;
 #[derive(Default)]
 pub struct Objects {
     head: Head,
-    /// The head of the last cut.
+    /// The head at the last delta.
     saved: Head,
-    /// Consecutive, and none is empty.
+    /// The pages have consecutive numbers, and none is empty.
     pages: Outbox<Page, OBJECTS>,
     len: usize,
     bytes: u64,
@@ -60,12 +65,12 @@ impl Objects {
     }
 
     /// Whether an object has expired, or was never accepted and no longer can be. Sequences only
-    /// rise, so true is final even on a replica that lags.
+    /// rise, so a result of `true` is final even on a replica that lags.
     pub fn is_garbage(&self, id: ObjectId) -> bool {
         id.sequence < self.sequence() && self.named(id).is_none()
     }
 
-    /// An object that readers need: it is neither garbage nor lost.
+    /// Returns an object, unless it is garbage or lost.
     pub fn get(&self, id: ObjectId) -> Option<ObjectRef> {
         self.named(id).filter(|object| !object.is_lost).map(|object| self.refer_to(object))
     }
@@ -82,7 +87,7 @@ impl Objects {
         Tier { object, key: Vec::new() }.into_command()
     }
 
-    /// The numbers of each lost object, in rising order.
+    /// The range of record numbers in each lost object, in ascending order.
     pub(crate) fn lost(&self) -> Vec<Range<u64>> {
         let objects = self.find(0, 0).take_while(|object| object.extent.first < self.head.lost_end);
         objects.filter(|object| object.is_lost).map(|it| it.extent.first..it.extent.end).collect()
@@ -112,17 +117,15 @@ impl Objects {
         objects.filter(|object| !object.is_lost).map(|object| self.refer_to(object))
     }
 
-    /// Their number.
     pub fn len(&self) -> usize {
         self.len
     }
 
-    /// Whether there are none.
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// Their size before encryption.
+    /// The total size of the objects before encryption.
     pub fn bytes(&self) -> u64 {
         self.bytes
     }
@@ -217,7 +220,7 @@ impl Objects {
         blocks.len()
     }
 
-    /// Drops the leading objects that are gone.
+    /// Drops the oldest objects while `is_gone` holds for them.
     pub(crate) fn drop_while(&mut self, is_gone: impl Fn(Extent) -> bool) {
         while self.front().is_some_and(&is_gone)
             && let Some((number, page)) = self.pages.first()
@@ -242,19 +245,20 @@ impl Objects {
         }
     }
 
-    /// Hides the blocks of the oldest object that are older than a time, except its last.
+    /// Hides the oldest object's blocks from before `time_ms`. Its last block always stays visible.
     pub(crate) fn hide_before(&mut self, time_ms: u64) {
         if let Some(oldest) = self.front().filter(|oldest| oldest.oldest_ms < time_ms) {
             self.head.kept_since_ms = self.head.kept_since_ms.max(time_ms.min(oldest.newest_ms));
         }
     }
 
-    /// Older blocks are hidden.
+    /// Readers must skip blocks that are older than this time.
     pub(crate) fn kept_since_ms(&self) -> u64 {
         self.head.kept_since_ms
     }
 
-    /// Lost replicas may have used more sequences. They would take new objects for garbage.
+    /// Skips sequences after a recovery. The lost replicas may have used more of them, and would
+    /// treat new objects with those sequences as garbage.
     pub(crate) fn skip(&mut self, skip: Skip) {
         self.head.sequence += skip.numbers();
     }
@@ -272,12 +276,12 @@ impl Objects {
         Row::encoded(numbered_key(OBJECTS, 0), &self.head)
     }
 
-    /// The number after the rows that the last cut held.
+    /// The first row number that was issued after the last delta.
     pub(crate) fn saved_end(&self) -> u64 {
         self.pages.saved_end()
     }
 
-    /// Adds what changed since the last call.
+    /// Adds the rows that changed since the last call.
     pub(crate) fn take_delta(&mut self, delta: &mut Delta) {
         if self.saved != self.head {
             delta.puts.push(self.head_row());

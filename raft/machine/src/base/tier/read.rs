@@ -1,4 +1,8 @@
-//! Reads blocks from one object in two steps: its index, and then one range of blocks.
+//! Reads blocks from one object in a bucket, without doing any I/O itself.
+//!
+//! The node asks a [`RemoteRead`] which bytes it needs, fetches them, and supplies them. That
+//! happens twice: first for the object's index, and then for one range of blocks. Both are verified
+//! against checksums that derive from the replicated state.
 
 use std::io;
 use std::ops::Range;
@@ -10,7 +14,7 @@ use super::{Entry, Index, ObjectRef, Objects};
 use crate::base::payload::Packed;
 use crate::command::tier::{Extent, Object};
 
-/// No read wants more than this.
+/// A read fetches no further block once it has this many bytes.
 const READ_BYTES_MAX: u64 = 10 << 20;
 
 /// The part of a read that is in a bucket. It yields at least one block.
@@ -57,7 +61,7 @@ impl Objects {
 }
 
 impl RemoteRead {
-    /// The bytes that it needs next, by their offsets before encryption.
+    /// The object and byte range to fetch next, or `None` when done. Offsets are before encryption.
     pub fn needs(&self) -> Option<(ObjectRef, Range<u64>)> {
         match &self.step {
             Step::Index => Some((self.name, self.object.index_at.into()..self.name.bytes)),
@@ -66,10 +70,10 @@ impl RemoteRead {
         }
     }
 
-    /// Takes the bytes that it needs.
+    /// Accepts the bytes that were fetched for [`RemoteRead::next_range`].
     ///
     /// # Errors
-    /// If they are not the bytes that were uploaded. It then still needs them.
+    /// If they are not the bytes that were uploaded. The caller may then fetch them again.
     pub fn supply(&mut self, bytes: Bytes) -> io::Result<()> {
         let next = match &self.step {
             Step::Index => self.choose(&bytes),
@@ -114,7 +118,7 @@ impl RemoteRead {
         self.object.extent.first
     }
 
-    /// The number after the object.
+    /// One more than the object's last number.
     pub(crate) fn object_end(&self) -> u64 {
         self.object.extent.end
     }

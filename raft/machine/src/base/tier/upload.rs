@@ -1,4 +1,9 @@
-//! Chooses the blocks of the next object, and encodes it piece by piece.
+//! Plans and encodes the upload of a group's oldest blocks to a bucket.
+//!
+//! An upload is due when enough old blocks fill an object, or when the oldest has waited too long.
+//! The leader's node then takes an [`Upload`], and reads, encodes and sends it a few MiB at a time.
+//! [`Upload::finish`] returns the command that replaces those blocks with the object on all
+//! replicas (`objects.rs`).
 
 use std::collections::VecDeque;
 use std::io;
@@ -14,10 +19,11 @@ use crate::{FromFiles, Machine, ParkedMessages};
 
 /// Offsets in an object have 32 bits.
 const OBJECT_BYTES_MAX: u64 = 1 << 30;
-/// About this much is read at once.
+/// About this many bytes of blocks are read at once.
 const PIECE_BYTES: u64 = 4 << 20;
 
-/// An object that is being written. It does not need its machine.
+/// An object that is being written. It holds handles to its blocks, and needs no lock on the
+/// machine.
 #[derive(Clone)]
 pub struct Upload {
     id: ObjectId,
@@ -37,7 +43,7 @@ pub struct UploadBlocks(Vec<(Extent, Payload)>);
 pub struct EncodedBlocks(Vec<Entry>, Vec<u8>);
 
 impl Machine {
-    /// Its objects, if its kind can have any.
+    /// The table of tiered objects, if this kind of machine has one.
     pub fn objects(&self) -> Option<&Objects> {
         self.0.tiered().map(Tiered::objects)
     }
@@ -47,8 +53,8 @@ impl Machine {
         self.plan(policy).map(|(due, _)| due)
     }
 
-    /// The upload that is due at `now`. `nonce` must be random. So must `new_key`, which applies
-    /// unless the group has a key.
+    /// Returns the upload that is due at `now`. `nonce` and `new_key` must be random. `new_key` is
+    /// used only if the group has no key yet.
     pub fn due_upload(
         &self,
         policy: &Policy,
@@ -72,7 +78,8 @@ impl Machine {
         })
     }
 
-    /// When the next object is due, and how many blocks fit into it. It spans no skipped numbers.
+    /// Returns when the next object is due, and how many blocks fit into it. An object ends before
+    /// a gap in the numbers.
     fn plan(&self, policy: &Policy) -> Option<(Millis, usize)> {
         let mut blocks = self.candidates()?.peekable();
         let latest = policy.old_at(blocks.peek()?.0.newest_ms).after(policy.wait);
@@ -94,7 +101,7 @@ impl Machine {
 }
 
 impl ParkedMessages {
-    /// When the group must be open for an upload.
+    /// When the parked group must reopen for an upload.
     pub fn upload_due_at(&self, policy: &Policy) -> Option<Millis> {
         (self.untiered_ms > 0).then(|| policy.old_at(self.untiered_ms).after(policy.wait))
     }
@@ -179,7 +186,7 @@ impl Upload {
 impl FromFiles for UploadBlocks {
     type Output = EncodedBlocks;
 
-    /// Encoding is too slow for a runtime thread.
+    /// Always false, because encoding is too slow for a runtime thread.
     fn has_all(&self) -> bool {
         false
     }

@@ -1,8 +1,11 @@
-//! A block packs consecutive entries of a window. Its bytes are the same in memory and in its row.
+//! A block packs up to 64 consecutive entries of a window, such as cached replies.
 //!
-//! An entry is its key, three varints and the end of its value. The varints are the time since the
-//! previous entry, the bytes that the value shares with the previous one, and the bytes that
-//! follow. So the replies of one batch store their common time and seed once.
+//! A busy group has millions of entries, and an allocation or a row for each would cost more than
+//! the entry. A block is one buffer, whose bytes are the same in memory and in its row.
+//!
+//! An entry is its key, three varints and the suffix of its value. The varints are the time since
+//! the previous entry, the length of the prefix shared with the previous value, and the suffix's
+//! length. So the replies of one batch store their common time and seed once.
 
 use prost::encoding::{decode_varint, encode_varint};
 use raft_types::Millis;
@@ -12,9 +15,9 @@ use crate::base::row::LoadError;
 
 /// A lookup that finds its key reads a whole block, so blocks are short.
 pub(super) const ENTRIES_MAX: usize = 64;
-/// A block of this size takes no further entry. A checkpoint writes the last block again.
+/// A block of this size takes no further entry, because each checkpoint rewrites the last block.
 const BYTES_MAX: usize = 4 << 10;
-/// A block takes entries for this long. It stays until the newest one has expired.
+/// A block accepts entries for this long. It is dropped when its newest entry has expired.
 const OPEN_FOR: Millis = Millis(30 * 1000);
 
 /// The memory of a block beyond its bytes.
@@ -39,7 +42,7 @@ pub(super) struct Entry {
 }
 
 impl Block {
-    /// The block in a row. `check` sees each entry.
+    /// Decodes a block from its row, and validates each entry with `check`.
     pub(super) fn load(
         bytes: &[u8],
         check: impl Fn(&Entry) -> Result<(), LoadError>,
@@ -82,7 +85,7 @@ impl Block {
         self.newest = at;
     }
 
-    /// Shows all entries, the oldest first. Returns the last value.
+    /// Calls `visitor` for each entry, the oldest first. Returns the last value.
     pub(super) fn visit(&self, mut see: impl FnMut(&Entry)) -> Vec<u8> {
         let (mut rest, mut entry) = (&self.bytes[..], Entry::default());
         while entry.advance(&mut rest).is_some() {
@@ -102,14 +105,14 @@ impl Block {
         found
     }
 
-    /// Its memory, with its part of the index. It is the same on every replica.
+    /// The estimated memory, including the block's share of the index. It is equal on all replicas.
     pub(super) fn memory_bytes(&self) -> u64 {
         (BLOCK_BYTES + self.bytes.len() + self.entries * INDEX_BYTES) as u64
     }
 }
 
 impl Entry {
-    /// Becomes the next entry in `rest`. `None` if no valid one follows.
+    /// Decodes the next entry of `rest` over this one. Returns `None` if no valid entry follows.
     fn advance(&mut self, rest: &mut &[u8]) -> Option<()> {
         self.key = *rest.first_chunk::<16>()?;
         *rest = &rest[size_of::<Key>()..];

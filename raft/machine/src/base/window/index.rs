@@ -1,8 +1,9 @@
-//! A hash index from a window's keys to the blocks that may hold them.
+//! A compact hash index from a window's keys to the blocks that may hold them.
 //!
-//! A slot has 32 bits of a key's hash, and the low 32 bits of its block's number. The window
-//! compares the whole key, so equal hashes only cost time. Each process seeds the hash differently,
-//! so clients cannot force them, and no result depends on the order of slots.
+//! A window may have millions of 16-byte keys, so the index does not store them again. A slot has
+//! 32 bits of a key's hash, and the low 32 bits of its block's number. The window compares the
+//! whole key, so a collision only costs time. Each process seeds the hash differently, so clients
+//! cannot force collisions. No result depends on the order of slots, so replicas stay identical.
 //!
 //! Nothing is removed when a block expires. Its slots are left out when their part is next rebuilt.
 //! A large index has many parts, so that a rebuild is short.
@@ -64,8 +65,8 @@ impl BlockIndex {
         equal.filter_map(move |slot| block_in(slot, &live))
     }
 
-    /// Notes a key's newest block. It takes the slot of the key's `former` block, if there was one.
-    /// So a key has one slot, however often a client repeats it.
+    /// Records a key's newest block, overwriting the slot of its `former` block. So a key has one
+    /// slot, however often a client repeats it.
     pub(super) fn set(&mut self, hash: KeyHash, former: Option<u64>, block: u64, live: Range<u64>) {
         let part = &self.parts[self.place(hash)];
         if (part.used + 1) * 5 > part.slots.len() * 4 {
@@ -105,7 +106,7 @@ impl BlockIndex {
 }
 
 impl Part {
-    /// A part of 13 bytes for each slot. It has room for 30 % more.
+    /// Builds a table with about 13 bytes for each used slot. It has room for 30 % more.
     fn of(slots: &[u64]) -> Part {
         let mut part = Part { slots: vec![0; slots.len() * 13 / 8 + SLOTS_MIN], used: 0 };
         slots.iter().for_each(|slot| part.put(*slot, 0));

@@ -1,9 +1,11 @@
-//! A time window of entries with 16-byte keys: cached replies, deduplication ids and receive
-//! attempts.
+//! A replicated map from 16-byte keys to values that expire after a fixed time.
 //!
-//! Entries are packed into blocks (`block.rs`), each of which is one row. A lookup finds the newest
-//! entry of a key (`index.rs`). Blocks and lookups depend only on the entries and the time, so they
-//! are the same on every replica.
+//! Machines use windows to recognise repeats: retried calls (`idempotency.rs`), FIFO deduplication
+//! ids (`dedup.rs`) and receive attempts. A busy group has millions of entries, so they are small.
+//!
+//! Entries are appended to blocks (`block.rs`), each of which is one row. Blocks expire whole, the
+//! oldest first. A lookup finds the newest entry of a key (`index.rs`). Blocks and lookups depend
+//! only on the entries and the machine's time, so they are the same on every replica.
 
 use std::marker::PhantomData;
 use std::ops::Range;
@@ -23,16 +25,17 @@ pub(crate) use super::index::Key;
 use block::{Block, ENTRIES_MAX, Entry};
 use index::{BlockIndex, KeyHash};
 
-/// The blocks that one batch drops: far more than it can add, but still quick.
+/// The most blocks that one batch drops. That is far more than a batch can add, but still quick.
 const DROPPED_AT_ONCE: usize = 4_096;
 /// More expired blocks than this are worth a batch of their own.
 const MANY_BLOCKS: usize = 192;
 
-/// A value in a window.
+/// A value that a window can store.
 pub(crate) trait Remember: Sized {
-    /// Appends its encoding. Fields that consecutive values share should come first.
+    /// Appends the encoding. Fields that consecutive values share should come first, because a
+    /// block stores a common prefix once.
     fn write(&self, bytes: &mut Vec<u8>);
-    /// Decodes it from all of `bytes`.
+    /// Decodes a value from all of `bytes`.
     fn read(bytes: &[u8]) -> Result<Self, LoadError>;
 }
 
@@ -40,7 +43,7 @@ pub(crate) trait Remember: Sized {
 #[derive(Clone, Copy)]
 pub(crate) struct Limits {
     pub(crate) span: Millis,
-    /// Beyond this size, the oldest entries go before their time.
+    /// Beyond this size, the oldest entries are evicted before they expire.
     pub(crate) bytes: u64,
     pub(crate) table: u8,
 }
@@ -52,14 +55,14 @@ impl Limits {
     }
 }
 
-/// How full a window is.
+/// The memory usage of a window.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct WindowStats {
-    /// Its approximate size in bytes.
+    /// The approximate size.
     pub bytes: u64,
-    /// Entries evicted early since this replica opened. Of cached replies, only the catalog's are.
+    /// The entries evicted early since this replica opened. Only the catalog evicts cached replies.
     pub forgotten_early: u64,
-    /// A batch at this time or later frees some of its memory.
+    /// When the oldest block expires. The first batch from then on frees its memory.
     pub shrinks_at: Option<Millis>,
 }
 
@@ -70,7 +73,7 @@ pub(crate) struct Window<T> {
     now: Millis,
     blocks: Ring<Block>,
     index: BlockIndex,
-    /// The block of the last cut that has grown since.
+    /// The number of the saved block that has gained entries since the last delta.
     grown: Option<u64>,
     /// The newest entry's value, and a buffer for the next one.
     last_value: Vec<u8>,
@@ -98,7 +101,6 @@ impl<T: Remember> Window<T> {
         }
     }
 
-    /// How full it is.
     pub(crate) fn stats(&self) -> WindowStats {
         let shrinks_at = self.blocks.front().map(|oldest| oldest.newest.after(self.limits.span));
         WindowStats { bytes: self.bytes, forgotten_early: self.forgotten_early, shrinks_at }
@@ -166,7 +168,8 @@ impl<T: Remember> Window<T> {
         })
     }
 
-    /// Notes a key's block. The index knows all entries in the blocks before `indexed_end`.
+    /// Indexes a key under block `number`. All entries before block `indexed_end` are already
+    /// indexed.
     fn add_to_index(&mut self, key: &Key, number: u64, indexed_end: u64) {
         let hash = self.index.hash(key);
         let former = self.newest(hash, key, indexed_end).map(|(former, _)| former);
@@ -211,7 +214,7 @@ impl<T: Remember> Window<T> {
         rows.extend(self.blocks.numbers().filter_map(|number| self.row(number)));
     }
 
-    /// The number after the blocks that the last cut held.
+    /// The first block number that no delta has covered yet.
     pub(crate) fn saved_end(&self) -> u64 {
         self.blocks.saved_end()
     }
@@ -223,23 +226,23 @@ impl<T: Remember> Window<T> {
         numbers.filter_map(|number| Some((number, self.row(number)?)))
     }
 
-    /// How many rows the next cut writes.
+    /// The number of rows that the next delta writes.
     pub(crate) fn changed_rows(&self) -> usize {
         self.blocks.new_entries() + usize::from(self.grown.is_some())
     }
 
-    /// At most this many entries of the last cut are gone.
+    /// An upper bound on the saved entries that were removed since the last delta.
     pub(crate) fn gone_entries(&self) -> usize {
         self.blocks.gone_entries() * ENTRIES_MAX
     }
 
-    /// When many entries will have expired.
+    /// When more than [`MANY_BLOCKS`] blocks will have expired, if there are that many.
     pub(crate) fn many_expire_at(&self) -> Option<Millis> {
         let number = self.blocks.numbers().nth(MANY_BLOCKS)?;
         Some(self.blocks.get(number)?.newest.after(self.limits.span))
     }
 
-    /// Adds what changed since the last call.
+    /// Adds the rows that changed since the last call.
     pub(crate) fn take_delta(&mut self, delta: &mut Delta) {
         self.take_some(usize::MAX, delta);
     }
@@ -253,7 +256,7 @@ impl<T: Remember> Window<T> {
         delta.deletes.extend(changes.gone.map(|number| numbered_key(table, number)));
     }
 
-    /// Cuts all entries. They are converted to rows later, outside the lock.
+    /// Takes all entries for a delta. They are converted to rows later, outside the lock.
     pub(crate) fn take_whole(&mut self) -> DeferredRows {
         self.grown = None;
         let (table, shared) = (self.limits.table, self.blocks.take_whole());
@@ -280,14 +283,15 @@ impl<T: Remember> WindowLoader<T> {
         WindowLoader { window: Window::new(limits), blocks: Vec::new() }
     }
 
-    /// Takes one row of the window's table.
+    /// Adds one row of the window's table.
     pub(crate) fn add(&mut self, key: &[u8], value: Bytes) -> Result<(), LoadError> {
         let block = Block::load(&value, |entry| T::read(&entry.value).map(drop))?;
         self.blocks.push((number_in_key(key)?, block));
         Ok(())
     }
 
-    /// The window. `end` is what [`Window::end`] was, and `now` is the machine's time.
+    /// Builds the window and its index. `end` is the saved [`Window::end`], and `now` is the
+    /// machine's time.
     pub(crate) fn finish(self, end: u64, now: Millis) -> Result<Window<T>, LoadError> {
         let mut window = Window { blocks: Ring::load(self.blocks, end)?, now, ..self.window };
         let mut keys = Vec::<Key>::new();

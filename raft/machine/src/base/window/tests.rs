@@ -1,10 +1,16 @@
+//! Tests that a window, the expiring map behind cached replies, behaves like a plain map.
+//!
+//! The main test compares two windows with a `BTreeMap` over 20,000 pseudo-random steps. One of
+//! them is checkpointed and reloaded along the way. The other tests cover memory accounting, early
+//! eviction, renewal and corrupt rows.
+
 use std::collections::BTreeMap;
 
 use super::*;
 use crate::base::mix::mix;
 use crate::tables;
 
-/// An answer of some bytes.
+/// A test value of any length.
 #[derive(Clone, Debug, PartialEq)]
 struct Answer(Vec<u8>);
 
@@ -41,7 +47,7 @@ fn rows_of(window: &Window<Answer>) -> Stored {
     rows.into_iter().map(|row| (row.key, row.value.encode())).collect()
 }
 
-/// As its rows bring it back.
+/// Rebuilds a window from its rows, as a restart does.
 fn reload(window: &Window<Answer>) -> Window<Answer> {
     let mut loader = WindowLoader::new(window.limits);
     for (key, value) in rows_of(window) {
@@ -123,7 +129,7 @@ fn beyond_a_limit_of_bytes_the_oldest_go_early_and_are_counted() {
     (0..256).for_each(|number| record(&mut window, number, 0));
     window.expire(Millis(0));
     assert_eq!((known(&window), window.stats().forgotten_early), ((128..256).collect(), 128));
-    // What has had its time is not early.
+    // Entries that expire on time do not count as evicted early.
     window.expire(SPAN);
     assert_eq!((known(&window), window.stats().forgotten_early), (Vec::new(), 128));
 }
@@ -134,7 +140,7 @@ fn what_is_renewed_lasts_as_if_it_were_new() {
     let mut window = Window::new(LIMITS);
     record(&mut window, 1, 0);
     record(&mut window, 2, 0);
-    // Too early, and unknown.
+    // Neither call renews anything: key 1 is too young, and key 3 is unknown.
     window.renew(&key(1), Millis(99), interval);
     window.renew(&key(3), Millis(500), interval);
     assert_eq!(window.entries, 2);
