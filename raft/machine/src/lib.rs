@@ -7,8 +7,7 @@
 //!
 //! # The interface
 //!
-//! The engine sees every kind through [`Machine`], and knows nothing about messages or records. A
-//! machine knows nothing about Raft.
+//! The engine drives every kind through [`Machine`]. A machine knows nothing about Raft.
 //!
 //! ```text
 //! log entry                                        one reply for each command

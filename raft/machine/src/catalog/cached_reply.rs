@@ -1,4 +1,7 @@
-//! The catalog's entries in the idempotency window. Its calls are rare, so it caches whole replies.
+//! The catalog's entries in the reply cache, which makes a retried call take effect once.
+//!
+//! Catalog calls are rare, so whole replies are cached. Each is stored with the kind of its
+//! operation. An operation of another kind with the same key is not treated as a retry.
 
 use prost::Message as _;
 
@@ -7,14 +10,13 @@ use crate::base::window::Remember;
 use crate::command::catalog::{CatalogAnswer, CatalogOp, CatalogReply};
 use crate::tables;
 
-/// An answer in the window.
 pub(super) struct CachedReply {
-    /// The kind of operation that it answers, as [`kind`] has it.
+    /// The number of the operation's kind, from [`kind`].
     pub(super) kind: u32,
     pub(super) answer: CatalogAnswer,
 }
 
-/// The kinds of operations. The numbers are on disk.
+/// The number of an operation's kind. The numbers are on disk.
 pub(super) fn kind(op: &CatalogOp) -> u32 {
     match op {
         CatalogOp::RegisterNode(_) => 1,
@@ -64,7 +66,7 @@ impl Remember for CachedReply {
         let record = CachedReplyRecord::decode(bytes)
             .map_err(|error| LoadError::undecodable(tables::INVOCATIONS, error))?;
         let answer = record.reply.and_then(|reply| reply.answer);
-        // No version writes none: it is one that was added since.
+        // Every version writes an answer, so a missing one has a type that was added later.
         let unknown = || LoadError::TooNew("a cached reply that this version does not know".into());
         let answer = answer.ok_or_else(unknown)?;
         Ok(CachedReply { kind: record.kind, answer })

@@ -1,20 +1,24 @@
-//! Tracks the catalog's changes since the last cut.
+//! Tracks what has changed in the catalog, for three kinds of consumers.
+//!
+//! A checkpoint needs the rows that changed since the last delta. Caches on the node need versions,
+//! to notice that they are stale. Background workers need wakes for the groups whose placement or
+//! tasks changed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::Wake;
 use crate::scan::RowName;
 
-/// Differs after any change of the records of some resource types. It is local to a replica.
+/// A version that changes whenever a record of some resource types does. It is local to a replica.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TypesVersion {
     /// The catalog's version when it was loaded.
     pub loaded: u64,
-    /// The changes of those records since.
+    /// The number of changes to those records since then.
     pub changes: u64,
 }
 
-/// The changes since the last cut, and a change counter.
+/// The changes since the last delta, and the catalog's version.
 #[derive(Default)]
 pub(super) struct Changes {
     /// Rises with every visible change.
@@ -29,13 +33,13 @@ pub(super) struct Changes {
 }
 
 impl Changes {
-    /// Counts a change.
+    /// Raises the catalog's version, and returns it.
     pub(super) fn next_version(&mut self) -> u64 {
         self.version += 1;
         self.version
     }
 
-    /// Notes that a row was made, changed or removed.
+    /// Marks a row as created, changed or removed, for the next delta.
     pub(super) fn touch(&mut self, row: RowName) {
         if let RowName::Resource(key) = &row {
             *self.by_type.entry(key.resource_type).or_default() += 1;

@@ -1,7 +1,8 @@
-//! Rules for resources that deliver: topics, platform applications and SMS accounts.
+//! Catalog rules for SNS resources that send messages: topics, push applications and SMS accounts.
 //!
-//! Each may have a companion resource, which queues its deliveries to endpoints other than SQS. The
-//! companion is created later and deleted with it.
+//! Each such *sender* may have a companion resource with the same name. The companion is a queue of
+//! deliveries to endpoints other than SQS. These rules keep it from being orphaned: it can be
+//! created only while its sender exists, and is deleted with the sender.
 
 use super::rejection;
 use super::resources::{Attributes, Records, Rules};
@@ -71,7 +72,7 @@ mod tests {
         key.with_type(resource_type)
     }
 
-    /// With one node.
+    /// A catalog with one node.
     fn catalog() -> Machine {
         let mut catalog = Machine::new(MachineKind::Catalog);
         let node = NodeRecord { node_id: 1, ..NodeRecord::default() };

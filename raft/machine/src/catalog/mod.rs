@@ -1,11 +1,35 @@
-//! The catalog records which nodes, resources and groups exist, and where each group belongs.
+//! The catalog: the state machine that records what exists in the cluster, and where it runs.
 //!
-//! Every node has a replica, so looking up a queue is a local read. The catalog only decides
-//! placement; nodes start and move the replicas.
+//! Each queue partition, topic and shard is its own Raft group on a few nodes. Any node may get a
+//! request for any of them, so all nodes must agree on names, settings and placement. The catalog
+//! is one more Raft group for that. Every node has a replica, so a lookup is a local read.
 //!
-//! [`cluster`] has the nodes and groups. [`resources`] has what all resource types share:
-//! attributes, tags and groups. A new type is a line in
-//! [`ResourceType`], and its own rules go beside [`queues`].
+//! ```text
+//! resource (type, account, region, name)      group             node
+//!   attributes, tags, version                   replicas --------> addresses, zone
+//!   partitions -------------------------------> members            release, feature level
+//! ```
+//!
+//! The catalog only records decisions. Nodes watch it, and start, move or delete their replicas to
+//! match. Messages never pass through it.
+//!
+//! # Example
+//!
+//! A new cluster has the nodes 1 to 4.
+//!
+//! 1. `CreateResource` asks for the queue `jobs`, with two partitions of three replicas. The
+//!    catalog creates group 1 on nodes 1, 2 and 3. Group 2 gets the unused node 4, and nodes 2 and
+//!    3.
+//! 2. Each node applies that entry, and learns which of these replicas are its own.
+//! 3. `DeleteResource` removes the queue and both groups. The name stays reserved for 60 seconds,
+//!    and until two of each group's three nodes report their replicas closed.
+//!
+//! # Modules
+//!
+//! This file decodes commands, answers retries from the reply cache, checks limits and dispatches.
+//! `cluster` has the nodes and groups. `resources` has what all resource types share: attributes,
+//! tags and groups. `view.rs` has the queries, and `rows.rs` the stored form. A new resource type
+//! is a variant of [`ResourceType`], with its rules in `resources/rules.rs`.
 
 use std::collections::BTreeSet;
 
@@ -53,7 +77,7 @@ pub struct Catalog {
     cluster: Cluster,
     resources: Resources,
     invocations: Window<CachedReply>,
-    /// The meta row of the last cut.
+    /// The meta row at the last delta.
     saved_meta: Option<MetaRecord>,
 }
 
@@ -61,7 +85,6 @@ pub struct Catalog {
 type Answer = Result<CatalogAnswer, CatalogRejection>;
 
 impl Catalog {
-    /// An empty catalog.
     pub(crate) fn new() -> Catalog {
         Catalog {
             clock: Clock::default(),
@@ -95,7 +118,7 @@ impl Catalog {
         }
     }
 
-    /// Performs an operation unless it was performed before under the same invocation.
+    /// Performs an operation, or returns its cached reply if this is a retry.
     fn once(
         &mut self,
         now: Millis,
@@ -120,7 +143,7 @@ impl Catalog {
         cached.answer
     }
 
-    /// Performs an operation unless it exceeds a bound, and keeps the totals in step.
+    /// Performs an operation unless it exceeds a limit, and updates the usage totals.
     fn within_bounds(
         &mut self,
         now: Millis,
@@ -229,7 +252,7 @@ impl StateMachine for Catalog {
         self.read_rows(cursor, bytes_max)
     }
 
-    /// Its group is never parked.
+    /// The catalog's group is never parked.
     fn parked_messages(&self, _now: Millis) -> Option<ParkedMessages> {
         None
     }
@@ -247,7 +270,7 @@ impl StateMachine for Catalog {
     }
 }
 
-/// Whether a reply may be different a moment later. Such replies are not cached.
+/// Whether a rejection may not hold a moment later. It is not cached, so that a retry can succeed.
 fn is_transient(answer: &CatalogAnswer) -> bool {
     let CatalogAnswer::Rejected(rejection) = answer else {
         return false;
@@ -266,8 +289,8 @@ fn is_transient(answer: &CatalogAnswer) -> bool {
     )
 }
 
-/// Whether an operation on a resource names it. Rows are named by these texts, with zero bytes
-/// between them.
+/// Whether an operation names its resources validly. Names must not contain zero bytes, which
+/// separate the parts of a row's key.
 fn is_complete(op: &CatalogOp) -> bool {
     let is_named = |key: &ResourceKey| {
         let texts = [&key.account, &key.region, &key.name];

@@ -1,8 +1,11 @@
 //! Fills an empty catalog with the resources of a backup (`deploy/docs/backup.md`).
 //!
 //! Groups keep their ids, because other groups and clients refer to them. So the catalog must never
-//! have had a group. Its counter of ids rises only when all records are there. Until then, a node
-//! with a lagging catalog would take a restored replica for a deleted one.
+//! have had a group.
+//!
+//! An unknown group with an id below the catalog's counter counts as deleted. So the counter rises
+//! only once all records are loaded. Otherwise a node with a lagging catalog would treat a restored
+//! replica as deleted.
 
 use super::cluster::{GROUPS_STEP, NUMBERS};
 use super::{Answer, Catalog, rejection};
@@ -21,7 +24,7 @@ pub(super) struct RestoreRecord {
 }
 
 impl Catalog {
-    /// How far the restore of this cluster is.
+    /// The stage that this cluster's restore has reached.
     pub fn restore_stage(&self) -> RestoreStage {
         let record = self.cluster.restore.as_ref();
         record.map_or(RestoreStage::None, RestoreRecord::stage)

@@ -1,7 +1,10 @@
-//! Converts the catalog to rows and back.
+//! Converts the catalog to key-value rows and back, for checkpoints and snapshots.
 //!
-//! A scan reads named rows as they are now, even if the last cut lacked them. That is safe, because
-//! a delta lists every such row that was added or removed.
+//! Each node, resource and group is one row, identified by a [`RowName`]. So a checkpoint writes
+//! only the records that changed. Indexes and totals have no rows, and are rebuilt while loading.
+//!
+//! A scan (`scan.rs`) reads named rows as they are now, even if they are newer than the last delta.
+//! That is safe, because the next delta lists every such row that was added or removed.
 
 use std::cmp::Ordering;
 
@@ -25,7 +28,7 @@ use crate::tables;
 /// The version of the rows' format. Rises when older code could no longer read them.
 const FORMAT: u32 = 1;
 
-/// Counters.
+/// The row with the format version, the clock and the counters.
 #[derive(Clone, PartialEq, prost::Message)]
 pub(super) struct MetaRecord {
     #[prost(uint32, tag = "1")]
@@ -215,8 +218,8 @@ impl Catalog {
         if let Some(first) = cursor.named.take() {
             let mut bytes = 0;
             for name in self.names_from(&first) {
-                // A slice cannot end at a name: its position is a number, and all versions that
-                // run side by side must cut the same slices.
+                // A slice cannot end at a name, because its position is a number. All versions that
+                // run side by side must choose the same slices.
                 if bytes >= bytes_max && !cursor.is_slice {
                     cursor.named = Some(name);
                     return rows;
@@ -308,7 +311,8 @@ fn key(name: &RowName) -> Bytes {
     }
 }
 
-/// The key of a row that a resource names. Before there were others than queues, no type was in it.
+/// The row key for a resource's name. A queue's key has no type, because queues were the first
+/// type.
 fn named(table: u8, key: &ResourceKey) -> Bytes {
     let resource_type = key.resource_type.to_string();
     let parts = [&key.account, &key.region, &key.name, &resource_type].map(String::as_str);
@@ -319,7 +323,7 @@ fn is_queue(key: &ResourceKey) -> bool {
     key.resource_type == i32::from(ResourceType::Queue)
 }
 
-/// A resource of a type that this version does not know must not be taken for a queue.
+/// Rejects a resource type that this version does not know, which would decode as a queue.
 fn is_known(key: Option<&ResourceKey>) -> Result<(), LoadError> {
     let number = key.map_or(0, |key| key.resource_type);
     let known = ResourceType::try_from(number).map(drop);
@@ -328,8 +332,7 @@ fn is_known(key: Option<&ResourceKey>) -> Result<(), LoadError> {
     })
 }
 
-/// It is the first of all rows, so that a state of another format is recognized before anything
-/// else is read.
+/// Decodes the meta row. It sorts first, so another format is detected before other rows are read.
 fn decode_meta(value: Bytes) -> Result<MetaRecord, LoadError> {
     let meta: MetaRecord = decode(tables::META, value)?;
     match meta.format {
@@ -342,8 +345,8 @@ fn decode<T: prost::Message + Default>(table: u8, value: Bytes) -> Result<T, Loa
     T::decode(value).map_err(|error| LoadError::undecodable(table, error))
 }
 
-/// Where reading begins in the table `of`: nowhere if it stands before that of `first`, at `own` in
-/// that table, and at `least` in later ones.
+/// Where to start reading the table `of`, when a scan resumes at `first`. Earlier tables are
+/// skipped. The table of `first` starts at `own`, and later tables start at `least`.
 fn start<K>(of: u8, first: &RowName, own: K, least: K) -> std::option::IntoIter<K> {
     let start = match of.cmp(&table(first)) {
         Ordering::Less => None,

@@ -1,4 +1,7 @@
-//! Read-only queries on the catalog.
+//! Read-only queries on the catalog: nodes, resources, groups, quotas and move tasks.
+//!
+//! The rest of a node reads the catalog through these methods. Each node queries its own replica,
+//! without a log entry, so an answer may lag behind the leader's state.
 
 use std::ops::Bound;
 
@@ -14,7 +17,7 @@ use crate::command::move_tasks::MoveTask;
 use crate::feature_level::Level;
 
 impl Catalog {
-    /// The cluster's level.
+    /// The cluster's feature level.
     pub fn level(&self) -> Level {
         self.cluster.level
     }
@@ -31,7 +34,6 @@ impl Catalog {
         TypesVersion { loaded: all.loaded, changes: changes.sum() }
     }
 
-    /// A node.
     pub fn node(&self, id: NodeId) -> Option<&NodeRecord> {
         self.cluster.nodes.get(&id.0)
     }
@@ -41,17 +43,16 @@ impl Catalog {
         self.cluster.nodes.values()
     }
 
-    /// Whether a node is draining.
     pub fn drains(&self, id: u64) -> bool {
         self.cluster.drains(id)
     }
 
-    /// Whether a node was taken out of the cluster.
+    /// Whether a node was removed from the cluster.
     pub fn is_removed(&self, id: u64) -> bool {
         self.cluster.is_removed(id)
     }
 
-    /// How many nodes were taken out of the cluster.
+    /// The number of nodes that were removed from the cluster.
     pub fn removed(&self) -> usize {
         self.cluster.standings.values().filter(|standing| standing.removed).count()
     }
@@ -61,7 +62,6 @@ impl Catalog {
         self.cluster.placements
     }
 
-    /// A resource.
     pub fn resource(&self, key: &ResourceKey) -> Option<&ResourceRecord> {
         self.resources.records.get(key)
     }
@@ -86,8 +86,8 @@ impl Catalog {
         self.resources.account_limit(account, limit)
     }
 
-    /// The resources of the type, account and region of `first` whose names start with its name, by
-    /// name, from the first one after `after`.
+    /// Lists the resources with the type, account and region of `first`, and with its name as a
+    /// prefix. They are sorted by name, and start after `after`.
     pub fn resources<'a>(
         &'a self,
         first: &'a ResourceKey,
@@ -106,8 +106,8 @@ impl Catalog {
         from.take_while(move |(key, _)| wanted(key)).map(|(_, resource)| resource)
     }
 
-    /// The names of the queues whose dead letters go to a queue, all of its account and region,
-    /// from the first one after `after`.
+    /// The names of the queues that use `target` as their dead-letter queue, starting after
+    /// `after`. They all have the target's account and region.
     pub fn dead_letter_sources<'a>(
         &'a self,
         target: &ResourceKey,
@@ -133,7 +133,7 @@ impl Catalog {
         self.resources.records.range(first..).map(|(_, record)| record)
     }
 
-    /// The record that answered the command with this idempotency key, while it is remembered.
+    /// The record in the cached reply to the command with this idempotency key, if there is one.
     pub fn remembered_record(&self, invocation: &[u8]) -> Option<ResourceRecord> {
         match self.invocations.get(&idempotency::key(invocation)?)?.answer {
             CatalogAnswer::Resource(record) => Some(record),
@@ -141,7 +141,6 @@ impl Catalog {
         }
     }
 
-    /// A group.
     pub fn group(&self, id: GroupId) -> Option<&GroupRecord> {
         self.cluster.groups.get(&id.0)
     }
@@ -173,7 +172,7 @@ impl Catalog {
         self.cluster.closings.holds(key)
     }
 
-    /// Deleted groups that `node` has not reported to have closed, by number.
+    /// The deleted groups that `node` has not yet reported as closed, in ascending order.
     pub fn to_close(&self, node: u64) -> impl Iterator<Item = u64> {
         self.cluster.closings.of_node(node)
     }
@@ -183,12 +182,11 @@ impl Catalog {
         self.cluster.epoch
     }
 
-    /// The highest level that all nodes know, and the nodes that are held.
+    /// The highest level that all nodes know, and the nodes on which an operator holds the level.
     pub fn level_of_nodes(&self) -> (Level, Vec<u64>) {
         self.cluster.level_of_nodes()
     }
 
-    /// A move task.
     pub fn move_task(&self, number: u64) -> Option<&MoveTask> {
         self.resources.queues.move_tasks.get(number)
     }
@@ -198,8 +196,8 @@ impl Catalog {
         self.resources.queues.move_tasks.active()
     }
 
-    /// The move task that has something left to do in a partition. A queue has one active task at
-    /// most.
+    /// The number of the move task that still has work in a partition. A queue has at most one
+    /// active task.
     pub fn move_task_in(&self, partition: GroupId) -> Option<u64> {
         let queue = self.group(partition)?.resource.as_ref()?;
         let task = self.move_tasks_of(queue).find(|task| task.is_active())?;

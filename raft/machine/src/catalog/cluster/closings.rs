@@ -1,8 +1,9 @@
-//! Holds a deleted queue's name until its groups can no longer serve.
+//! Reserves a deleted resource's name until its groups can no longer serve requests.
 //!
-//! Each node closes its replica permanently and reports that ([`CloseReplicas`]). Once the
-//! remaining nodes cannot form a majority, the group can neither commit nor hold a lease. Only then
-//! is the name free again.
+//! Nodes learn of a deletion at different times. If the name were free at once, an old and a new
+//! queue could both serve under it. So each node closes its replica permanently and reports that
+//! ([`CloseReplicas`]). Once the remaining nodes cannot form a majority, the group can neither
+//! commit nor hold a lease. Only then is the name free again.
 //!
 //! So a leader needs no contact with the catalog: while it can commit, its queue is the only one of
 //! that name. A partitioned leader may still accept messages for a deleted queue, and they vanish
@@ -26,16 +27,15 @@ use crate::scan::RowName;
 /// A deleted group that may still commit commands. Also its row in the catalog.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub(in crate::catalog) struct Closing {
-    /// The group.
     #[prost(uint64, tag = "1")]
     pub(in crate::catalog) group_id: u64,
-    /// The resource that it was a partition of.
+    /// The resource that owned the group.
     #[prost(message, optional, tag = "2")]
     pub(in crate::catalog) resource: Option<ResourceKey>,
-    /// The nodes that have not closed their replicas. In order of number.
+    /// The nodes that have not closed their replicas, in ascending order.
     #[prost(uint64, repeated, tag = "3")]
     pub(in crate::catalog) open: Vec<u64>,
-    /// The number of open replicas that cannot form a majority.
+    /// The largest number of open replicas that cannot form a majority.
     #[prost(uint32, tag = "4")]
     pub(in crate::catalog) harmless: u32,
 }
@@ -65,12 +65,12 @@ impl Closing {
 #[derive(Default)]
 pub(in crate::catalog) struct Closings {
     by_group: BTreeMap<u64, Closing>,
-    /// How many groups each name waits for.
+    /// The number of closing groups that reserve each name.
     names: BTreeMap<ResourceKey, usize>,
 }
 
 impl Closings {
-    /// Begins to wait for a deleted group, if there is anything to wait for.
+    /// Starts tracking a deleted group, unless it already cannot form a majority.
     pub(in crate::catalog) fn begin(&mut self, group: GroupRecord) {
         self.insert(Closing::of(group));
     }
@@ -84,7 +84,7 @@ impl Closings {
         self.by_group.insert(closing.group_id, closing);
     }
 
-    /// Records that a node closed its replica. Returns whether that is new.
+    /// Records that a node closed its replica. Returns whether that changed anything.
     pub(in crate::catalog) fn close(&mut self, group: u64, node: u64) -> bool {
         let Some(closing) = self.by_group.get_mut(&group) else {
             return false;
@@ -109,12 +109,12 @@ impl Closings {
         }
     }
 
-    /// Whether a name still waits for groups.
+    /// Whether a closing group still reserves this name.
     pub(in crate::catalog) fn holds(&self, name: &ResourceKey) -> bool {
         self.names.contains_key(name)
     }
 
-    /// The groups that wait for a node, by number.
+    /// The groups that a node has yet to close, in ascending order.
     pub(in crate::catalog) fn of_node(&self, node: u64) -> impl Iterator<Item = u64> {
         let closings = self.by_group.values();
         let waiting = closings.filter(move |closing| closing.open.contains(&node));

@@ -1,7 +1,8 @@
-//! Creates and deletes groups with their resources, and moves them: MoveGroup and SettleGroup.
+//! The catalog's records of Raft groups: creating them, deleting them, and moving their replicas.
 //!
-//! MoveGroup only records the wanted replicas. The group's leader changes the membership and
-//! reports with SettleGroup. Only then may former members delete their replicas.
+//! A move has two steps, because only a group's own leader can change its membership. `MoveGroup`
+//! records the wanted replicas. The leader changes the membership, and reports that with
+//! `SettleGroup`. Only then may former members delete their replicas.
 
 use raft_types::planted::{Bug, planted};
 
@@ -68,8 +69,8 @@ impl Cluster {
         self.group_changed(group_id);
     }
 
-    /// Removes the group of a deleted resource. Its name is held as long as the group may still get
-    /// commands done (`closings.rs`).
+    /// Removes the group of a deleted resource. The resource's name stays reserved while the group
+    /// may still commit commands (`closings.rs`).
     pub(in crate::catalog) fn delete_group(&mut self, group_id: u64) {
         if let Some(group) = self.groups.remove(&group_id) {
             self.loads.remove(&group.replicas);
@@ -141,8 +142,8 @@ impl Cluster {
             group.members_min = 0;
             group.members = placement::in_order(&group.replicas);
             if group.epoch > 0 {
-                // The survivor has a replica now. If it loses that one, it joins: it must not begin
-                // the group empty a second time (`recovery.rs`).
+                // The survivor has a replica now. If it loses that replica, it must rejoin, and not
+                // start the group empty a second time (`recovery.rs`).
                 group.joined.push(group.survivor);
                 group.joined = placement::in_order(&group.joined);
             }

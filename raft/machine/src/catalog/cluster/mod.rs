@@ -1,5 +1,8 @@
-//! The cluster's part of the catalog: nodes, groups and their placement. It knows resources only by
-//! key.
+//! The catalog's record of the cluster itself: its nodes, its Raft groups, and their placement.
+//!
+//! It knows resources only by key, so placement works alike for queues, topics and streams. This
+//! file has the state. The submodules apply the commands about `nodes` and `groups`, choose a new
+//! group's `placement`, track the `closings` of deleted groups, and handle `recovery`.
 
 use std::collections::BTreeMap;
 
@@ -31,15 +34,15 @@ pub(super) struct Cluster {
     pub(super) next_group: u64,
     /// The number of times that the catalog was recovered.
     pub(super) epoch: u64,
-    /// Set if the cluster began as a backup.
+    /// Set if the cluster was restored from a backup.
     pub(super) restore: Option<RestoreRecord>,
     pub(super) nodes: BTreeMap<u64, NodeRecord>,
     /// Nodes that are draining or removed.
     pub(super) standings: BTreeMap<u64, NodeStanding>,
     pub(super) groups: BTreeMap<u64, GroupRecord>,
-    /// Counts changes of `groups`, since this replica was opened. No part of the state.
+    /// Counts changes of `groups` since this replica was opened. It is not replicated.
     pub(super) placements: u64,
-    /// How much is placed on each node; follows from `groups`.
+    /// The number of replicas and leaders on each node, derived from `groups`.
     pub(super) loads: Loads,
     pub(super) closings: Closings,
     /// The changes of the whole catalog.
@@ -47,7 +50,6 @@ pub(super) struct Cluster {
 }
 
 impl Cluster {
-    /// An empty cluster.
     pub(super) fn new() -> Cluster {
         Cluster {
             level: Level::FIRST,
@@ -64,22 +66,21 @@ impl Cluster {
         }
     }
 
-    /// Counts a change.
+    /// Raises the catalog's version, and returns it.
     pub(super) fn next_version(&mut self) -> u64 {
         self.changes.next_version()
     }
 
-    /// Whether a node is draining.
     pub(super) fn drains(&self, id: u64) -> bool {
         self.standings.get(&id).is_some_and(|standing| standing.draining)
     }
 
-    /// Whether a node was taken out of the cluster.
+    /// Whether a node was removed from the cluster.
     pub(super) fn is_removed(&self, id: u64) -> bool {
         self.standings.get(&id).is_some_and(|standing| standing.removed)
     }
 
-    /// Notes that a group's record was changed or removed.
+    /// Marks a group's record as changed or removed, and wakes the group's leader.
     pub(in crate::catalog) fn group_changed(&mut self, id: u64) {
         self.placements += 1;
         self.changes.wakes.insert(Wake::Placement(GroupId(id)));

@@ -1,6 +1,8 @@
-//! Commands about nodes: RegisterNode, AdmitNode, DrainNode, RemoveNode and RaiseLevel.
+//! Applies the catalog's commands about nodes: admitting, registering, draining and removing them,
+//! and raising the cluster's feature level once all of them support it.
 //!
-//! A removed node's id is never reused, because its successor would not know how it voted.
+//! Raft is safe only if a voter remembers its votes. So a node id is bound to one data directory,
+//! identified by its *incarnation*. A removed node's id is never reused, for the same reason.
 
 use raft_types::planted::{Bug, planted};
 
@@ -34,8 +36,8 @@ impl Cluster {
         Ok(CatalogAnswer::Done(Done {}))
     }
 
-    /// A catalog that went on without its majority may have forgotten a node, and what was placed
-    /// there: see `recovery.rs`.
+    /// Makes a new node a possible member of all unsettled groups. A recovered catalog may have
+    /// forgotten the node, and the replicas that were placed there (`recovery.rs`).
     fn may_have_replicas(&mut self, node: u64) {
         if self.epoch == 0 {
             return;
@@ -170,7 +172,7 @@ impl Cluster {
         Err(rejection(RejectionReason::NodeBelowLevel, level.to_string()))
     }
 
-    /// The highest level that all nodes know, and the nodes that are held.
+    /// The highest level that all nodes know, and the nodes on which an operator holds the level.
     pub(in crate::catalog) fn level_of_nodes(&self) -> (Level, Vec<u64>) {
         let lowest = self.nodes.values().map(NodeRecord::level).min();
         let held = self.nodes.values().filter(|node| node.node_version().held);

@@ -1,18 +1,19 @@
-//! Chooses the nodes for a new group.
+//! Chooses the nodes for a new group's replicas, to balance load and to spread them over zones.
 //!
-//! An unreachable node looks ideal, because its replicas were moved away. But with two such members
-//! out of three, a group never gets a majority and cannot be moved. So the catalog's leader lists
-//! the reachable nodes, the candidates, in the command.
+//! By load alone, an unreachable node looks ideal, because its replicas were moved away. But with
+//! two such members out of three, a group never gets a majority and cannot be moved. A state
+//! machine cannot test reachability, so the catalog's leader lists the reachable nodes in the
+//! command. They are the *candidates*.
 //!
 //! The order of preference is: candidates, nodes that are not draining, distinct zones, fewest
-//! replicas, fewest leaders. The chosen candidate with the fewest leaders comes first and is to
-//! lead. Ties go to the lower node id, so all replicas of the catalog agree.
+//! replicas, fewest leaders. The chosen candidate with the fewest leaders comes first, as the
+//! preferred leader. Ties go to the lower node id, so all replicas of the catalog agree.
 
 use std::collections::BTreeMap;
 
 use crate::command::catalog::NodeRecord;
 
-/// How much is placed on each node.
+/// The number of replicas and preferred leaders on each node.
 #[derive(Default)]
 pub(in crate::catalog) struct Loads {
     by_node: BTreeMap<u64, Load>,
@@ -24,7 +25,7 @@ struct Load {
     leads: usize,
 }
 
-/// The nodes that a new group may live on.
+/// The nodes that may host a new group.
 pub(in crate::catalog) struct Places<'a, D> {
     nodes: &'a BTreeMap<u64, NodeRecord>,
     drains: D,
@@ -33,8 +34,8 @@ pub(in crate::catalog) struct Places<'a, D> {
 }
 
 impl<'a, D: Fn(u64) -> bool> Places<'a, D> {
-    /// `candidates` are the nodes that answered the catalog's leader. Without any, all nodes are
-    /// taken to be there.
+    /// `candidates` are the nodes that answered the catalog's leader. If there are none, all nodes
+    /// count as reachable.
     pub(in crate::catalog) fn new(
         nodes: &'a BTreeMap<u64, NodeRecord>,
         drains: D,
@@ -64,8 +65,8 @@ impl<'a, D: Fn(u64) -> bool> Places<'a, D> {
 }
 
 impl Loads {
-    /// Chooses the nodes of a new group, the preferred leader first. Draining nodes, and a minority
-    /// of unreachable ones, are used rather than too few.
+    /// Chooses the nodes of a new group, the preferred leader first. If other nodes are too few, it
+    /// uses draining nodes, and a minority of unreachable ones.
     pub(in crate::catalog) fn choose<D: Fn(u64) -> bool>(
         &self,
         places: &Places<'_, D>,
@@ -131,8 +132,7 @@ pub(in crate::catalog) fn in_order(nodes: &[u64]) -> Vec<u64> {
     nodes
 }
 
-/// How many of the chosen nodes are in this node's zone. A node without a zone is in one of its
-/// own.
+/// Counts the chosen nodes in this node's zone. A node without a zone shares it with no other.
 fn neighbours(chosen: &[&NodeRecord], node: &NodeRecord) -> usize {
     chosen.iter().filter(|other| !node.zone.is_empty() && other.zone == node.zone).count()
 }

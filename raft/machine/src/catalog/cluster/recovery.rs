@@ -1,5 +1,5 @@
-//! Recovery after the permanent loss of a majority. Only an operator starts it, because data may be
-//! lost.
+//! The catalog's part in recovering a group that has permanently lost its majority. Only an
+//! operator starts a recovery, because data may be lost. Each recovery begins a new *epoch*.
 //!
 //! **RecoverGroup** names the replica that continues in a new epoch, and its node carries that out
 //! (`raft/src/group/epoch.rs`). The other replicas close. They stay on disk until the survivor
@@ -21,13 +21,13 @@ use crate::catalog::{Answer, rejection};
 use crate::command::catalog::{CatalogAnswer, Done, RejectionReason};
 use crate::command::cluster::{EnterEpoch, RecoverGroup};
 
-/// Each epoch's numbers begin at this times the epoch.
+/// The catalog's versions in an epoch begin at this number times the epoch.
 pub(in crate::catalog) const NUMBERS: u64 = 1 << 32;
 /// What an epoch adds to group ids. A topic's id must fit in 35 bits
 /// ([`origin_of_subscription`](crate::command::queue::origin_of_subscription)), which [`NUMBERS`]
 /// exceeds in the eighth epoch. This step leaves room for more than 400.
 pub(in crate::catalog) const GROUPS_STEP: u64 = 1 << 26;
-/// There are no more: numbers must not run out.
+/// Later epochs are ignored, so that versions cannot overflow.
 const EPOCHS_MAX: u64 = 1 << 31;
 
 impl Cluster {
@@ -36,7 +36,7 @@ impl Cluster {
         let Some(group) = self.groups.get_mut(&id) else {
             return Err(rejection(RejectionReason::NoSuchGroup, id.to_string()));
         };
-        // A replica may have begun an epoch of which the catalog knows nothing any more.
+        // The epoch may jump, because a replica may be in an epoch that the catalog has forgotten.
         if group.version != command.version || command.epoch <= group.epoch {
             return Err(rejection(RejectionReason::GroupChanged, id.to_string()));
         }
@@ -69,7 +69,8 @@ impl Cluster {
             self.next_group = self.next_group.max(NUMBERS - GROUPS_STEP) + epochs * GROUPS_STEP;
             self.changes.version = self.changes.version.max(first);
             if self.restore.is_some() {
-                // Its versions began above those of another cluster's epochs.
+                // A restored catalog's versions may already be above `first`, so they need a step
+                // too.
                 self.changes.version += NUMBERS * epochs;
             }
             self.unsettle_all();

@@ -1,4 +1,7 @@
-//! ARNs of queues, `arn:<partition>:sqs:<region>:<account>:<name>`: how documents name queues.
+//! Converts between a queue's catalog key and its ARN, `arn:PARTITION:sqs:REGION:ACCOUNT:NAME`.
+//!
+//! Redrive policies and access policies name queues by ARN, and the catalog reads and edits those
+//! documents. Parsing accepts both the region's own partition and the standard one, `aws`.
 
 use api_arn::{STANDARD, partition_of};
 
@@ -13,7 +16,7 @@ pub(super) fn of_queue_in(partition: &str, key: &ResourceKey) -> String {
     format!("arn:{partition}:sqs:{}:{}:{}", key.region, key.account, key.name)
 }
 
-/// The queue of an ARN, if it is one.
+/// Parses a queue's ARN. Returns `None` for any other string.
 pub fn queue(arn: &str) -> Option<ResourceKey> {
     let parts: Vec<&str> = arn.splitn(7, ':').collect();
     let ["arn", partition, "sqs", region, account, name] = parts[..] else {

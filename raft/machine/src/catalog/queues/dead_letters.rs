@@ -1,6 +1,8 @@
-//! Indexes the sources of each dead-letter queue, so that listing them reads no policy.
+//! An index from each dead-letter queue to its sources, the queues whose redrive policies name it.
 //!
-//! The index follows what policies name, whether the target exists or not.
+//! `ListDeadLetterSourceQueues` and move tasks would otherwise have to parse every queue's policy.
+//! The index is derived from the attributes, and has no rows. It follows what the policies name,
+//! whether or not the target exists.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
@@ -16,7 +18,7 @@ pub(in crate::catalog) struct DeadLetterSources {
 }
 
 impl DeadLetterSources {
-    /// Notes where a queue with these attributes sends its dead letters, if it does.
+    /// Indexes a queue under its dead-letter queue, if its attributes name one.
     pub(in crate::catalog) fn add(&mut self, source: &ResourceKey, attributes: &Attributes) {
         if let Some(target) = target(source, attributes) {
             let sources = self.by_target.entry(target).or_default();
@@ -24,7 +26,7 @@ impl DeadLetterSources {
         }
     }
 
-    /// The opposite.
+    /// Removes the entry that `add` made for these attributes.
     pub(in crate::catalog) fn remove(&mut self, source: &ResourceKey, attributes: &Attributes) {
         let Some(target) = target(source, attributes) else {
             return;
@@ -37,7 +39,7 @@ impl DeadLetterSources {
         }
     }
 
-    /// The sources of a target by name, from the first one after `after`.
+    /// The names of a target's sources in ascending order, starting after `after`.
     pub(in crate::catalog) fn of<'a>(
         &'a self,
         target: &ResourceKey,

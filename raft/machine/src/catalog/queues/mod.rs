@@ -1,4 +1,8 @@
-//! Catalog rules for queues: redrive policies, permissions and move tasks.
+//! The catalog's rules and extra state for SQS queues.
+//!
+//! `resources` handles what all resource types share, and calls these rules for queues. They check
+//! redrive policies, keep FIFO queues from gaining partitions, and reserve deleted names for a
+//! while. The submodules also edit access policies, and track the tasks that move dead letters.
 
 use super::resources::{Attributes, Records, Rules};
 use crate::command::catalog::{CatalogRejection, ResourceKey};
@@ -16,7 +20,7 @@ use move_tasks::MoveTasks;
 /// The catalog's state about queues.
 #[derive(Default)]
 pub(super) struct Queues {
-    /// Which queues send their dead letters where; follows from their attributes.
+    /// The sources of each dead-letter queue, derived from their attributes.
     pub(super) dead_letter_sources: DeadLetterSources,
     pub(super) move_tasks: MoveTasks,
 }

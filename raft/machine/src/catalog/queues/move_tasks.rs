@@ -1,5 +1,8 @@
-//! Move tasks: StartMoveTask, CancelMoveTask and ReportMoveTask. Each source keeps its last ten
-//! tasks, as in SQS.
+//! The catalog's record of SQS move tasks, which move messages out of a dead-letter queue.
+//!
+//! A task spans all partitions of its source queue, so the catalog holds it. Each partition's
+//! leader moves its own messages and reports its progress. The task ends when all partitions have
+//! ended. Each source keeps its last ten tasks, as in SQS.
 //!
 //! Reports may be late, duplicated, or from a former leader. So progress never decreases, and an
 //! ended task stays ended.
@@ -20,7 +23,7 @@ use crate::command::move_tasks::{
 };
 use crate::scan::RowName;
 
-/// Tasks of a source that are kept.
+/// The number of tasks that each source keeps.
 const KEPT: usize = 10;
 
 /// Move tasks by number, and their numbers by source.

@@ -1,4 +1,4 @@
-//! AddPermission and RemovePermission edit a queue's policy.
+//! SQS's `AddPermission` and `RemovePermission`, which edit a statement of a queue's access policy.
 //!
 //! The catalog edits the document itself, so concurrent calls do not overwrite each other. Removing
 //! the last statement removes the policy.

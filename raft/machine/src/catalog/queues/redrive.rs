@@ -14,12 +14,12 @@ use crate::command::catalog::{CatalogRejection, RejectionReason, ResourceKey};
 
 /// The attribute that names the queue for dead letters.
 pub(super) const POLICY: &str = "RedrivePolicy";
-/// The attribute of that queue that says who may name it.
+/// The dead-letter queue's attribute that says which queues may use it.
 const ALLOW_POLICY: &str = "RedriveAllowPolicy";
 const FIFO_SUFFIX: &str = ".fifo";
 
-/// Checks the redrive policy that a queue, which need not exist yet, is about to have, if there is
-/// one among `attributes`. Empty is as good as none.
+/// Checks the redrive policy among `attributes`, unless it is absent or empty. The source queue
+/// need not exist yet.
 pub(super) fn check(
     records: &Records,
     source: &ResourceKey,
@@ -60,7 +60,6 @@ pub(super) fn are_same_type(left: &ResourceKey, right: &ResourceKey) -> bool {
     is_fifo(left) == is_fifo(right)
 }
 
-/// Whether a queue is FIFO.
 pub(super) fn is_fifo(queue: &ResourceKey) -> bool {
     queue.name.ends_with(FIFO_SUFFIX)
 }
@@ -70,8 +69,8 @@ pub(super) fn target(policy: &str) -> Option<ResourceKey> {
     arn::queue(&read(policy)?.0)
 }
 
-/// Whether two policies say the same. Clients send the count as a number or as text, and it is kept
-/// as they sent it. The target may have two ARNs.
+/// Whether two policies are equivalent. The count may be a number or a string, because it is stored
+/// as the client sent it. The target may have two ARNs.
 pub(super) fn are_same(left: &str, right: &str) -> bool {
     let (Some((left, left_count)), Some((right, right_count))) = (read(left), read(right)) else {
         return false;
@@ -79,7 +78,7 @@ pub(super) fn are_same(left: &str, right: &str) -> bool {
     left_count == right_count && (left == right || arn_partition::alias(&left) == Some(right))
 }
 
-/// The target's ARN and how often a message may be received.
+/// Parses a redrive policy into the target's ARN and the maximum receive count.
 fn read(policy: &str) -> Option<(String, u64)> {
     let policy: Value = serde_json::from_str(policy).ok()?;
     let (target, count) = (&policy["deadLetterTargetArn"], &policy["maxReceiveCount"]);

@@ -1,7 +1,8 @@
-//! The rules for functions, their code and their queues of events.
+//! Catalog rules for Lambda functions, their code, and their queues of asynchronous invocations.
 //!
-//! A function lists its code in one attribute. Listed code exists and cannot be deleted, so the
-//! removal of unused code cannot race with an upload. The same holds for Flink applications.
+//! Code is a separate resource, and a function lists its code in one attribute. Listed code must
+//! exist and cannot be deleted, so the removal of unused code cannot race with an upload. The same
+//! holds for Flink applications. A function's queue needs the function, and is deleted with it.
 
 use super::rules::{Attributes, Records, Rules};
 use crate::catalog::rejection;
@@ -45,7 +46,8 @@ impl Rules for Events {
     }
 }
 
-/// Whether `key` is listed code. Any function in its account and region may list a layer's code.
+/// Whether a function or application lists this code. Any function in the account and region may
+/// list a layer's code.
 pub(super) fn is_code_in_use(records: &Records, key: &ResourceKey) -> bool {
     let Some(owner) = key.code_owner() else { return false };
     let first = ResourceKey { name: String::new(), ..owner };

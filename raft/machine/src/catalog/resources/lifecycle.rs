@@ -1,7 +1,8 @@
-//! CreateResource and DeleteResource, each with the resource's groups.
+//! Creates and deletes resources of any type, together with the Raft groups that hold their data.
 //!
-//! Creating an existing resource succeeds if the given attributes match. A deleted name stays taken
-//! until its groups have closed (`cluster/closings.rs`), and longer for some types.
+//! One command changes both, so no resource lacks its groups and no group is orphaned. Creating an
+//! existing resource succeeds if the given attributes match, as in SQS. A deleted name stays
+//! reserved until its groups have closed (`cluster/closings.rs`), and longer for some types.
 
 use raft_types::Millis;
 use raft_types::planted::{Bug, POISON_QUEUE, planted};
@@ -16,7 +17,7 @@ use crate::command::catalog::{
 };
 use crate::scan::RowName;
 
-/// More partitions than any resource needs; a bound on what one command can make.
+/// The most partitions that one command can create. No resource needs this many.
 pub(super) const MAX_PARTITIONS: u32 = 1_024;
 
 impl Resources {

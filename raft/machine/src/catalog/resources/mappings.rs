@@ -1,4 +1,7 @@
-//! The rule for event source mappings: a source and a function have at most one.
+//! The catalog's rule for Lambda's event source mappings, which connect a source to a function.
+//!
+//! Each pair of source and function may have only one mapping. The catalog checks that while it
+//! applies the command, so two concurrent calls cannot both succeed.
 
 use super::rules::{Attributes, Records, Rules};
 use crate::catalog::rejection;

@@ -1,4 +1,8 @@
-//! What all resource types share: a name, attributes, tags, and a group for each partition.
+//! The catalog's resources: queues, topics, streams, IAM users and all other named things.
+//!
+//! All types share one record, with a key, attributes, tags, and a Raft group for each partition.
+//! So creating (`lifecycle`), changing (`update`) and limiting (`bounds`) are written once. The few
+//! differences between types are behind the trait in `rules`.
 
 use super::cluster::Cluster;
 use super::deliveries::Deliveries;
@@ -24,7 +28,7 @@ pub(super) use rules::{Attributes, Records, Rules};
 pub(super) use shards::{has_shard_rows, without_shards};
 pub use update::GROWTH_SPAN;
 
-/// All resources.
+/// The records of all resources, and the rules for each type.
 #[derive(Default)]
 pub(super) struct Resources {
     pub(super) records: Records,
@@ -43,7 +47,7 @@ pub(super) struct Resources {
 }
 
 impl Resources {
-    /// A resource that a command is about.
+    /// Returns a resource's record, or the rejection for a missing resource.
     pub(super) fn existing(
         &mut self,
         key: &ResourceKey,
@@ -52,7 +56,7 @@ impl Resources {
         resource.ok_or_else(|| rejection(RejectionReason::NoSuchResource, &key.name))
     }
 
-    /// Notes that a record has changed.
+    /// Gives a changed record a new version, and marks it for the next delta.
     fn changed(&mut self, cluster: &mut Cluster, key: ResourceKey) {
         let version = cluster.next_version();
         if let Some(resource) = self.records.get_mut(&key) {

@@ -1,4 +1,7 @@
-//! The rules that differ between resource types.
+//! The trait for what differs between resource types, and the table that picks each type's rules.
+//!
+//! The code that creates, changes and deletes resources is the same for all types, and calls these
+//! hooks. The table has no wildcard, so a new type does not compile until it has rules.
 
 use std::collections::BTreeMap;
 
@@ -6,16 +9,16 @@ use super::Resources;
 use crate::command::catalog::{CatalogRejection, ResourceKey, ResourceRecord, ResourceType};
 use crate::scan::RowName;
 
-/// Values by their names, as `api` has checked them.
+/// Attribute values by name. The API layer has already validated them.
 pub(in crate::catalog) type Attributes = BTreeMap<String, String>;
 
 /// Resources by their keys.
 pub(in crate::catalog) type Records = BTreeMap<ResourceKey, ResourceRecord>;
 
-/// The rules of a type. By default there are none.
+/// The hooks of one resource type. The defaults accept everything, and give the resource groups.
 pub(in crate::catalog) trait Rules {
-    /// Whether a resource, which need not exist yet, may get these attributes. An empty value is as
-    /// good as none.
+    /// Checks whether a resource may get these attributes. It need not exist yet. An empty value
+    /// counts as absent.
     fn check(
         &self,
         _records: &Records,
@@ -30,17 +33,17 @@ pub(in crate::catalog) trait Rules {
         left == right
     }
 
-    /// Whether it has partitions at all.
+    /// Whether resources of this type have Raft groups.
     fn has_groups(&self) -> bool {
         true
     }
 
-    /// Whether it may get more partitions.
+    /// Whether the resource may gain partitions.
     fn may_grow(&self, _key: &ResourceKey) -> bool {
         false
     }
 
-    /// Whether its name stays taken for a while after it was deleted.
+    /// Whether a name stays reserved for a while after its deletion.
     fn has_name_cooldown(&self) -> bool {
         false
     }
@@ -53,14 +56,15 @@ pub(in crate::catalog) trait Rules {
         None
     }
 
-    /// A resource was deleted. Gives the rows that go with it.
+    /// Called after a deletion. Returns the names of other rows that were removed with the
+    /// resource.
     fn deleted(&mut self, _key: &ResourceKey) -> Vec<RowName> {
         Vec::new()
     }
 }
 
 impl Resources {
-    /// All records, and the rules for the resource of this name.
+    /// Returns all records, and the rules for the type of `key`.
     pub(super) fn with_rules(&mut self, key: &ResourceKey) -> (&mut Records, &mut dyn Rules) {
         let rules: &mut dyn Rules = match key.resource_type() {
             ResourceType::Queue => &mut self.queues,
@@ -102,7 +106,7 @@ impl Resources {
 /// For types without rules of their own.
 impl Rules for () {}
 
-/// The rules for delivery streams.
+/// The rules for delivery streams, which may gain partitions.
 #[derive(Default)]
 pub(super) struct DeliveryStreams;
 
@@ -112,7 +116,7 @@ impl Rules for DeliveryStreams {
     }
 }
 
-/// The rules for signers.
+/// The rules for types that are only a record, and have no Raft groups.
 #[derive(Default)]
 pub(super) struct Signers;
 

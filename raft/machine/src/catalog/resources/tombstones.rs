@@ -1,7 +1,9 @@
-//! Recently deleted names. A queue's name cannot be reused yet.
+//! The names of queues and streams that were deleted within the last minute.
 //!
-//! A stream's name can. Its tombstone has the creation time of its newest shard. Sequence numbers
-//! contain that time in seconds, so the next stream's shards must start in a later second.
+//! As in SQS, a queue's name cannot be reused during that time.
+//!
+//! A stream's name can be reused. Its tombstone has the creation time of its newest shard. Sequence
+//! numbers contain that time in seconds, so the next stream's shards must start in a later second.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -35,13 +37,13 @@ impl Tombstones {
         key.resource_type() != ResourceType::Stream && self.by_key.contains_key(key)
     }
 
-    /// The earliest second in which a shard of a new stream with this name may be born.
+    /// The earliest creation time, in seconds, for the shards of a new stream with this name.
     pub(super) fn earliest_birth(&self, key: &ResourceKey) -> u64 {
         let born = self.get(key).filter(|_| key.resource_type() == ResourceType::Stream);
         born.map_or(0, |born| born.0 / 1_000 + 1)
     }
 
-    /// When a name was deleted.
+    /// When a name was deleted or, for a stream, when its newest shard was created.
     pub(in crate::catalog) fn get(&self, key: &ResourceKey) -> Option<Millis> {
         self.by_key.get(key).copied()
     }
@@ -63,7 +65,7 @@ impl Tombstones {
         self.by_time.insert((deleted, key));
     }
 
-    /// Frees names whose time has come, and returns them.
+    /// Removes the tombstones that have expired, and returns their names.
     pub(in crate::catalog) fn expire(&mut self, now: Millis) -> Vec<ResourceKey> {
         let mut expired = Vec::new();
         while self.by_time.first().is_some_and(|(deleted, _)| deleted.after(SPAN) <= now) {

@@ -1,7 +1,8 @@
-//! Transaction: optimistic concurrency control for IAM's records.
+//! Applies transactions, which change several IAM records atomically under optimistic concurrency.
 //!
-//! The rules of IAM stay outside the state machine. A node computes a change from its replica, and
-//! the catalog applies it only if what the node read still holds.
+//! They keep IAM's rules out of the state machine. A node computes a change from its own replica of
+//! the catalog, and sends the versions that it read. The catalog applies the change only if those
+//! reads are still current.
 
 use raft_types::Millis;
 
@@ -64,7 +65,7 @@ impl Resources {
         }
     }
 
-    /// IAM's quotas bound the length of a range.
+    /// Whether a range still meets its conditions. IAM's quotas bound the length of this scan.
     fn holds(&self, range: &RangeRead) -> bool {
         let first = range.first.clone().unwrap_or_default();
         let records = self.records.range(&first..).take_while(|(key, _)| {

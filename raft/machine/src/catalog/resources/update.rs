@@ -1,9 +1,10 @@
-//! Changes a resource: SetAttributes, AddPartitions, SetStream, TagResource and UntagResource.
+//! Applies the commands that change an existing resource: its attributes, partitions, shards or
+//! tags.
 //!
-//! AddPartitions leaves messages where they are. A call's partition depends on the partition count,
-//! so the record keeps earlier counts for retries.
+//! `AddPartitions` leaves messages where they are. A call's partition depends on the partition
+//! count, so the record keeps earlier counts. A retry can then find its first attempt's partition.
 //!
-//! SetStream takes shards that its caller computed, and only creates and deletes their groups.
+//! `SetStream` takes shards that its caller computed, and only creates and deletes their groups.
 //! Tagging is atomic and leaves `modified_ms` unchanged.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -40,7 +41,7 @@ impl Resources {
         Ok(CatalogAnswer::Resource(self.existing(&key)?.clone()))
     }
 
-    /// Changes attributes of a resource, and what follows from them.
+    /// Changes a resource's attributes, and updates its version and the state derived from them.
     pub(in crate::catalog) fn change_attributes(
         &mut self,
         cluster: &mut Cluster,
@@ -71,7 +72,7 @@ impl Resources {
         let resource = self.existing(&key)?;
         let had = resource.partitions.len() as u32;
         let wanted = command.wanted.min(MAX_PARTITIONS);
-        // The count has changed: another call was first.
+        // If the count differs from what the caller saw, another call has already added partitions.
         if had == command.seen && may_grow && wanted > had {
             resource.growths.retain(|growth| Millis(growth.at_ms).after(GROWTH_SPAN) > now);
             resource.growths.push(Growth { partitions: had, at_ms: now.0 });
@@ -157,8 +158,7 @@ impl Resources {
     }
 }
 
-/// Sets attributes, removes those whose new value is empty, and tells whether that changed
-/// anything.
+/// Sets attributes, and removes those whose new value is empty. Returns whether anything changed.
 pub(super) fn change(attributes: &mut Attributes, changes: Attributes) -> bool {
     let mut changed = false;
     for (name, value) in changes {
@@ -171,9 +171,8 @@ pub(super) fn change(attributes: &mut Attributes, changes: Attributes) -> bool {
     changed
 }
 
-/// Gives each shard a group that does not have one of `known`. Returns the groups of all. A shard
-/// that is closed from the beginning never has records, and needs no group: it only stands between
-/// others.
+/// Creates a group for each shard whose group is not in `known`. Returns the groups of all shards.
+/// A shard that is created closed only links parents to children, so it gets no group.
 pub(super) fn place_shards(
     cluster: &mut Cluster,
     key: &ResourceKey,
@@ -195,7 +194,7 @@ pub(super) fn place_shards(
     shards.collect()
 }
 
-/// The leader of a shard that is to close has to hear of it.
+/// Wakes the leader of each shard whose phase changed, so that a closing shard gets closed.
 fn wake_leaders(cluster: &mut Cluster, before: &[ShardRecord], after: &[ShardRecord]) {
     let phases = BTreeMap::from_iter(before.iter().map(|shard| (shard.group, shard.phase)));
     for shard in after {

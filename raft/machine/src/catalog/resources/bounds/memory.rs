@@ -1,5 +1,8 @@
-//! Bounds the catalog's memory, in all and for each account. Every node holds the whole catalog, so
-//! one that is too large would keep all of them from starting.
+//! Limits the catalog's memory, in total and for each account.
+//!
+//! Every node holds the whole catalog, so a catalog that is too large would keep all nodes from
+//! starting. The limits arrive in each command, and memory is estimated from the records. So all
+//! replicas reject the same commands.
 
 use std::collections::BTreeMap;
 
@@ -14,13 +17,13 @@ use crate::command::catalog::{
 
 /// Estimated memory of a record beside its contents: the struct, its keys and its maps' nodes.
 const RECORD_OVERHEAD_BYTES: u64 = 2_048;
-/// The same for each attribute, tag, shard and consumer.
+/// Estimated overhead of each attribute, tag, shard and consumer.
 const PART_OVERHEAD_BYTES: u64 = 100;
 /// A node holds a record in the catalog, and again in the view that requests use.
 const COPIES: u64 = 2;
-/// The same for a group: its record, and its entries in placement and among the parked groups.
+/// Estimated memory of a group: its record, and its entries in placement and among parked groups.
 const GROUP_BYTES: u64 = 2_048;
-/// The same for a recently deleted name.
+/// Estimated memory of a recently deleted name.
 const DELETED_NAME_BYTES: u64 = 768;
 
 impl Resources {

@@ -1,7 +1,8 @@
-//! Limits the size of each record, and enforces each account's quotas.
+//! Limits the size of each catalog record, and enforces each account's quotas.
 //!
-//! Every operation passes [`Resources::admit`] before it changes anything. Only growth is rejected:
-//! a record above a limit can still shrink or be deleted.
+//! Every operation passes [`Resources::admit`] before it changes anything. That predicts the record
+//! after the operation, so no single operation needs its own check. Only growth is rejected: a
+//! record above a limit can still shrink or be deleted.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,13 +21,13 @@ mod memory;
 
 use memory::memory_bytes;
 
-/// Sums over all records. They follow from the records, and are in no row.
+/// Sums over all records. They are derived from the records, and have no rows.
 #[derive(Default)]
 pub(in crate::catalog) struct Totals {
     /// By account, region and quota. No entry is zero.
     used: BTreeMap<(String, String, Quota), u64>,
     memory_bytes: u64,
-    /// The same memory by account. No entry is zero.
+    /// The memory of each account's records. No entry is zero.
     pub(in crate::catalog) by_account: BTreeMap<String, u64>,
 }
 
@@ -99,7 +100,7 @@ impl Resources {
     }
 }
 
-/// The record as an operation would leave it. `None` if it cannot grow, or if the operation fails
+/// Predicts the record after an operation. Returns `None` if the operation cannot grow it, or fails
 /// for another reason, which takes precedence.
 fn grown(before: Option<&ResourceRecord>, op: &CatalogOp) -> Option<ResourceRecord> {
     match op {
@@ -127,7 +128,7 @@ fn grown(before: Option<&ResourceRecord>, op: &CatalogOp) -> Option<ResourceReco
             after.stream = set.content(&after).or(after.stream);
             Some(after)
         }
-        // It checks its own records.
+        // A transaction checks the sizes of its records itself.
         CatalogOp::Transaction(_) => None,
         CatalogOp::AddPartitions(add) => {
             let mut after = before?.clone();
@@ -161,7 +162,7 @@ fn grown(before: Option<&ResourceRecord>, op: &CatalogOp) -> Option<ResourceReco
     }
 }
 
-/// About the encoded bytes, without shards and partitions. Those are bounded by their number,
+/// The approximate encoded size, without shards and partitions. Those are limited by their number,
 /// and a large record must not keep a shard from closing.
 pub(super) fn bounded_bytes(record: &ResourceRecord) -> usize {
     let maps = record.attributes.iter().chain(&record.tags);

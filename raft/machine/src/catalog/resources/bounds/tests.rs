@@ -1,3 +1,8 @@
+//! Tests the catalog's limits on the size of a record, and on the memory of accounts.
+//!
+//! Each test applies commands with large attributes to a real catalog. Growth beyond a limit must
+//! be rejected without any change, while shrinking and deleting must always succeed.
+
 use bytes::Bytes;
 
 use super::*;
@@ -31,7 +36,7 @@ fn catalog() -> Machine {
     catalog
 }
 
-/// A map with one value of so many tenths of the bound.
+/// A map with one value, whose size is given in tenths of the limit on a record.
 fn tenths(name: &str, tenths: usize) -> BTreeMap<String, String> {
     [(name.to_owned(), "x".repeat(RECORD_BYTES_MAX / 10 * tenths))].into()
 }
@@ -87,7 +92,8 @@ fn the_memory_of_a_record_is_counted_until_it_is_deleted() {
     assert_eq!(record_bytes(catalog), 0);
 }
 
-/// Why the catalog rejects an operation, with 3 MiB for each account and 8 MiB for all.
+/// Applies an operation with limits of 3 MiB for each account and 8 MiB in total. Returns the
+/// reason if it is rejected.
 fn within_room(catalog: &mut Machine, op: CatalogOp) -> Option<RejectionReason> {
     let room = Some(CatalogRoom { total_bytes: Some(8 << 20), account_bytes: Some(3 << 20) });
     let command = CatalogCommand { room, ..CatalogCommand::new(Bytes::new(), op) };

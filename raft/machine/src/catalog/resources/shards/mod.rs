@@ -1,8 +1,8 @@
-//! The shards of streams: EndShard, and their rows.
+//! Stores the shards of Kinesis streams in the catalog, and records that a shard has closed.
 //!
-//! In memory, a stream's record has all its shards. In checkpoints, each shard is a row of its
-//! own, and the stream's row has neither shards nor partitions. So a checkpoint writes only the
-//! shards that changed.
+//! A stream may have thousands of shards, and resharding changes them one at a time. In memory, a
+//! stream's record has all its shards. In checkpoints, each shard is a row of its own, and the
+//! stream's row has neither shards nor partitions. So a checkpoint writes only the changed shards.
 
 use std::collections::BTreeMap;
 
@@ -33,14 +33,14 @@ pub(in crate::catalog) fn has_shard_rows(key: &ResourceKey) -> bool {
 }
 
 impl Cluster {
-    /// Notes that a shard was added, changed or removed.
+    /// Marks a shard as added, changed or removed, for the next delta.
     pub(super) fn touch_shard(&mut self, key: &ResourceKey, number: u32) {
         if has_shard_rows(key) {
             self.changes.touch(RowName::Shard(key.clone(), number));
         }
     }
 
-    /// Notes that all shards of a record were added or removed.
+    /// Marks all shards of a record as added or removed.
     pub(in crate::catalog) fn touch_shards(&mut self, record: &ResourceRecord) {
         if let (Some(key), Some(stream)) = (&record.key, &record.stream) {
             for shard in &stream.shards {
@@ -49,7 +49,7 @@ impl Cluster {
         }
     }
 
-    /// Rejects too many shards, and shards that their rows would not restore.
+    /// Rejects too many shards. Also rejects unsorted shards, because loading would reorder them.
     pub(super) fn check_shards(
         &self,
         key: &ResourceKey,

@@ -1,3 +1,8 @@
+//! Tests that the catalog stores each shard of a stream as its own row.
+//!
+//! The fixture reshards a stream, and restarts the catalog from its checkpoints after each step.
+//! The stream must come back unchanged, and closing one of many shards must write only a few bytes.
+
 use bytes::Bytes;
 use prost::Message as _;
 
