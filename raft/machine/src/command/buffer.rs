@@ -1,4 +1,8 @@
-//! Commands for a shard that buffers a delivery stream's records until they are delivered.
+//! Commands for a shard that buffers a Firehose delivery stream's records until they are delivered.
+//!
+//! A record may wait for several *stages*, such as delivery and backup. Each stage has a cursor in
+//! the buffer. A worker on the leader's node reads a stage's records, handles them, and advances
+//! the cursor with a command. Cursors are replicated, so a new leader continues from there.
 
 use bytes::Bytes;
 
@@ -62,7 +66,6 @@ pub struct Import {
     /// A number for each record. One that is not above the origin's last number is a duplicate.
     #[prost(uint64, repeated, tag = "3")]
     pub numbers: Vec<u64>,
-    /// The records.
     #[prost(message, required, tag = "4")]
     pub entries: Entries,
 }
@@ -70,13 +73,12 @@ pub struct Import {
 /// Changes a stage's cursor, unless it has changed since the worker read it.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Advance {
-    /// The stage.
     #[prost(enumeration = "Stage", tag = "1")]
     pub stage: i32,
     /// The [`Cursor::revision`] that the worker read.
     #[prost(uint64, tag = "2")]
     pub revision: u64,
-    /// The records that the stage is done with, if any.
+    /// The records that the stage has finished, if any.
     #[prost(message, optional, tag = "3")]
     pub done: Option<Portion>,
     /// The new [`Cursor::intent`].
@@ -87,36 +89,35 @@ pub struct Advance {
     pub results: Entries,
 }
 
-/// The oldest records of a stage.
+/// The oldest records of a stage, which its worker has finished.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Portion {
-    /// The index after them.
+    /// The index after the last of these records.
     #[prost(uint64, tag = "1")]
     pub end: u64,
     /// No later record arrived before this time, in milliseconds since the Unix epoch.
     #[prost(uint64, tag = "2")]
     pub end_ms: u64,
-    /// Their number.
     #[prost(uint64, tag = "3")]
     pub records: u64,
-    /// The bytes of their data before encryption.
+    /// The bytes of the records' data before encryption.
     #[prost(uint64, tag = "4")]
     pub bytes: u64,
 }
 
-/// The records that wait for one stage.
+/// A stage's position in the buffer, and totals of the records that wait for it.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Cursor {
-    /// None of them has a lower index.
+    /// No waiting record has a lower index.
     #[prost(uint64, tag = "1")]
     pub next: u64,
-    /// None of them arrived earlier, in milliseconds since the Unix epoch.
+    /// No waiting record arrived earlier, in milliseconds since the Unix epoch.
     #[prost(uint64, tag = "2")]
     pub oldest_ms: u64,
-    /// Their number.
+    /// The number of waiting records.
     #[prost(uint64, tag = "3")]
     pub records: u64,
-    /// The bytes of their data before encryption.
+    /// The bytes of the waiting records' data before encryption.
     #[prost(uint64, tag = "4")]
     pub bytes: u64,
     /// Rises with each [`Advance`].
@@ -130,7 +131,7 @@ pub struct Cursor {
 /// Why a delivery failed.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Failure {
-    /// When, in milliseconds since the Unix epoch.
+    /// When the delivery failed, in milliseconds since the Unix epoch.
     #[prost(uint64, tag = "1")]
     pub at_ms: u64,
     /// A sentence for the user.

@@ -1,4 +1,8 @@
-//! Catalog commands about nodes and the placement of groups.
+//! Catalog commands about nodes, the placement of Raft groups, and recovery.
+//!
+//! They change only the catalog's records, and the nodes then act on those. Some commands state a
+//! wish, such as [`MoveGroup`]. Others report that a node has carried it out, such as
+//! [`SettleGroup`]. `catalog/cluster` applies them.
 
 use super::catalog::NodeRecord;
 use crate::feature_level::{Level, NodeVersion};
@@ -20,7 +24,7 @@ impl NodeRecord {
 /// is held. Replies `Done` or a rejection.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct RaiseLevel {
-    /// The level.
+    /// The new feature level.
     #[prost(uint32, tag = "1")]
     pub to: u32,
 }
@@ -28,10 +32,9 @@ pub struct RaiseLevel {
 /// Starts or stops draining a node. Replies `Done` or a rejection.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct DrainNode {
-    /// The node.
     #[prost(uint64, tag = "1")]
     pub node_id: u64,
-    /// Whether to drain.
+    /// True starts draining, and false stops it.
     #[prost(bool, tag = "2")]
     pub drain: bool,
 }
@@ -39,7 +42,6 @@ pub struct DrainNode {
 /// Removes a node permanently. It must have no replicas. Replies `Done` or a rejection.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct RemoveNode {
-    /// The node.
     #[prost(uint64, tag = "1")]
     pub node_id: u64,
 }
@@ -48,7 +50,6 @@ pub struct RemoveNode {
 /// Replies `Node` or a rejection; a retry gets the same id.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct AdmitNode {
-    /// The node.
     #[prost(message, optional, tag = "1")]
     pub node: Option<NodeRecord>,
     /// A new id is higher than this. Bootstrap nodes have ids before the catalog knows them.
@@ -60,10 +61,9 @@ pub struct AdmitNode {
 /// the leader reports [`SettleGroup`]. Replies `Done` or a rejection.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct MoveGroup {
-    /// The group.
     #[prost(uint64, tag = "1")]
     pub group_id: u64,
-    /// The placement version that this is based on. Rejected if it has changed.
+    /// The placement version that the caller read. The command is rejected if it has changed.
     #[prost(uint64, tag = "2")]
     pub version: u64,
     /// The wanted replicas. The first is the preferred leader.
@@ -74,7 +74,6 @@ pub struct MoveGroup {
 /// A leader reports that its group has exactly the wanted members. Replies `Done` or a rejection.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct SettleGroup {
-    /// The group.
     #[prost(uint64, tag = "1")]
     pub group_id: u64,
     /// The version of the group's placement that was carried out.
@@ -86,16 +85,15 @@ pub struct SettleGroup {
 /// `Done` or a rejection.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct RecoverGroup {
-    /// The group.
     #[prost(uint64, tag = "1")]
     pub group_id: u64,
-    /// The placement version that this is based on. Rejected if it has changed.
+    /// The placement version that the caller read. The command is rejected if it has changed.
     #[prost(uint64, tag = "2")]
     pub version: u64,
     /// The surviving node, which must be a member.
     #[prost(uint64, tag = "3")]
     pub survivor: u64,
-    /// The new epoch, one above the group's. So a retry is rejected.
+    /// The new epoch. It must be above the group's, so a retry is rejected.
     #[prost(uint64, tag = "4")]
     pub epoch: u64,
     /// Whether the group begins empty, because no node has a replica of it.
@@ -107,7 +105,7 @@ pub struct RecoverGroup {
 /// may have lost. Replies `Done`.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct EnterEpoch {
-    /// The epoch of its group.
+    /// The epoch that the catalog's Raft group has entered.
     #[prost(uint64, tag = "1")]
     pub epoch: u64,
 }
@@ -115,10 +113,8 @@ pub struct EnterEpoch {
 /// A node has permanently closed and deleted its replicas of deleted groups. Replies `Done`.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct CloseReplicas {
-    /// The node.
     #[prost(uint64, tag = "1")]
     pub node_id: u64,
-    /// The groups.
     #[prost(uint64, repeated, tag = "2")]
     pub groups: Vec<u64>,
 }
@@ -126,7 +122,6 @@ pub struct CloseReplicas {
 /// A node's status in the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub(crate) struct NodeStanding {
-    /// The node.
     #[prost(uint64, tag = "1")]
     pub node_id: u64,
     /// The node is draining.

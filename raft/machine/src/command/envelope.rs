@@ -1,8 +1,10 @@
-//! The start of an envelope: a body that a node has encrypted under a KMS key before it proposed
-//! it. The rest is opaque here (`node/core/src/sealing`).
+//! The header of an *envelope*: a body that a node encrypted under a KMS key before proposing it.
+//!
+//! State machines never decrypt anything (`node/core/src/sealing` does). But limits must count the
+//! bytes that the client sent, so the header states how many bytes the encryption added.
 
 /// The first bytes of an envelope: a byte that starts neither UTF-8 nor a protobuf message, and the
-/// format's version. Two little-endian bytes follow: how much longer it is than its plain body.
+/// format's version. The envelope's overhead follows, in two little-endian bytes.
 pub const MARKER: [u8; 2] = [0xff, 1];
 
 /// How much longer an envelope is than its plain body. `None` if it is not an envelope.

@@ -1,4 +1,8 @@
-//! Commands and replies of the group that holds an account's S3 events.
+//! Commands and replies of the group that holds an account's S3 event notifications.
+//!
+//! A write to the object store and its event cannot be atomic. So a writer first records an
+//! *intent*, then writes the object, and then commits the event. If the writer dies, the leader
+//! *settles* its intent by checking the store. `crate::events` applies these commands.
 
 use bytes::Bytes;
 
@@ -7,10 +11,9 @@ use super::set_level::SetLevel;
 /// One command to a group of events.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct EventsCommand {
-    /// The idempotency key, 16 bytes, or empty; as for queues.
+    /// The idempotency key (`base/idempotency.rs`): 16 bytes, or empty for none.
     #[prost(bytes = "bytes", tag = "1")]
     pub invocation: Bytes,
-    /// The operation.
     #[prost(oneof = "EventsOp", tags = "2, 3, 4, 5, 6, 40")]
     pub op: Option<EventsOp>,
 }
@@ -51,7 +54,7 @@ pub struct Event {
     /// has reported meanwhile, or empty.
     #[prost(string, tag = "3")]
     pub state: String,
-    /// All else. The machine does not look inside.
+    /// The event's other fields. They are opaque to the machine.
     #[prost(string, tag = "4")]
     pub details: String,
 }
@@ -59,7 +62,7 @@ pub struct Event {
 /// Records intents under consecutive numbers.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Begin {
-    /// One for each object.
+    /// One intent for each object.
     #[prost(message, repeated, tag = "1")]
     pub intents: Vec<Event>,
 }
@@ -70,19 +73,18 @@ pub struct Commit {
     /// The numbers of the intents.
     #[prost(uint64, repeated, tag = "1")]
     pub intents: Vec<u64>,
-    /// The events.
     #[prost(message, repeated, tag = "2")]
     pub events: Vec<Event>,
     /// Set if the leader settles one intent for a lost writer. The command then does nothing
     /// unless that intent is still there and its lease has ended.
     #[prost(bool, tag = "3")]
     pub settles: bool,
-    /// One for each event. Without them, the machine numbers the events, unless their order is
-    /// [in doubt](EventsReply::is_in_doubt).
+    /// One for each event, to order the events of an object. Without them, the machine numbers the
+    /// events, unless their order is [in doubt](EventsReply::is_in_doubt).
     #[prost(uint64, repeated, tag = "4")]
     pub sequencers: Vec<u64>,
-    /// With `settles`: the intent stays for another look, because the store may still finish its
-    /// write. Each further look comes after twice the pause.
+    /// With `settles`, keeps the intent for another check, because the store may still finish its
+    /// write. The pause doubles with each check.
     #[prost(bool, tag = "5")]
     pub looks_again: bool,
 }
@@ -90,7 +92,7 @@ pub struct Commit {
 /// The numbers of intents or events. Unknown ones are ignored.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Numbers {
-    /// In any order.
+    /// The numbers may be in any order.
     #[prost(uint64, repeated, tag = "1")]
     pub numbers: Vec<u64>,
 }

@@ -1,4 +1,7 @@
-//! The commands of a shard that holds a log group. A record's partition key names its log stream.
+//! The commands of a shard that holds a log group of CloudWatch Logs.
+//!
+//! All streams of a log group share one shard, so a stream costs a row and not a Raft group. A
+//! record's partition key names its log stream. The shard keeps a summary of each stream.
 
 use bytes::Bytes;
 
@@ -8,7 +11,7 @@ pub const LOG_STREAMS_MAX: usize = 10_000;
 /// Names the stream to create or to delete.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct StreamName {
-    /// At most 512 characters.
+    /// The name has at most 512 characters.
     #[prost(string, tag = "1")]
     pub name: String,
 }
@@ -22,10 +25,10 @@ pub struct PutEvents {
     /// The data of each record. Without any, the command only checks that the stream exists.
     #[prost(bytes = "bytes", repeated, tag = "2")]
     pub records: Vec<Bytes>,
-    /// The time of the oldest event in them.
+    /// The time of the oldest event in the records.
     #[prost(uint64, tag = "3")]
     pub oldest_ms: u64,
-    /// The time of the newest event in them.
+    /// The time of the newest event in the records.
     #[prost(uint64, tag = "4")]
     pub newest_ms: u64,
 }
@@ -47,42 +50,42 @@ pub struct ListStreams {
 /// The answer to [`ListStreams`].
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct LogStreams {
-    /// They are sorted by name.
+    /// The streams, sorted by name.
     #[prost(message, repeated, tag = "1")]
     pub streams: Vec<LogStream>,
-    /// No event of the group is later than its arrival by more than this.
+    /// The most by which any event's time is later than its arrival.
     #[prost(uint64, tag = "2")]
     pub lead_ms: u64,
 }
 
-/// What a shard knows about a stream. This is also its row.
+/// A shard's summary of one log stream. This is also the stream's row.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct LogStream {
-    /// It is unique in the shard.
+    /// The name is unique in the shard.
     #[prost(string, tag = "1")]
     pub name: String,
-    /// When it was created.
+    /// When the stream was created.
     #[prost(uint64, tag = "2")]
     pub created_ms: u64,
-    /// When its last record arrived; 0 if it never had one.
+    /// When the last record arrived; 0 if there never was one.
     #[prost(uint64, tag = "3")]
     pub written_ms: u64,
-    /// The time of its oldest event.
+    /// The time of the oldest event.
     #[prost(uint64, tag = "4")]
     pub oldest_ms: u64,
-    /// The time of its newest event.
+    /// The time of the newest event.
     #[prost(uint64, tag = "5")]
     pub newest_ms: u64,
-    /// The index of its first record.
+    /// The index of the stream's first record.
     #[prost(uint64, tag = "6")]
     pub first: u64,
-    /// The index after its last record.
+    /// The index after the stream's last record.
     #[prost(uint64, tag = "7")]
     pub end: u64,
     /// Records of this name below this index belong to a deleted stream. Readers skip them.
     #[prost(uint64, tag = "8")]
     pub deleted_before: u64,
-    /// Whether it is deleted. It then stays only for `deleted_before`.
+    /// Whether the stream is deleted. Its row then stays only for `deleted_before`.
     #[prost(bool, tag = "9")]
     pub is_deleted: bool,
 }

@@ -1,7 +1,11 @@
-//! The contents of a Raft log: batches of commands, and their replies.
+//! The contents of a Raft log: batches of commands. Each command's reply is defined next to it.
 //!
-//! They are protobuf, so that neighbouring versions understand each other. `raft/tags.txt` lists
-//! all tags. Wire types (in `api`) and state types are separate and can change freely.
+//! A node turns an API call into a command for one group. The group's leader gathers commands into
+//! a [`Batch`], and every replica applies it. Each kind of machine has a command type, whose `op`
+//! field selects the operation.
+//!
+//! All are protobuf messages, so that neighbouring releases understand each other. `raft/tags.txt`
+//! lists all tags. Wire types (in `api`) and state types are separate, and can change freely.
 
 use bytes::Bytes;
 
@@ -27,8 +31,8 @@ pub(crate) use raised_level::operation_tag;
 pub use raised_level::{raised_level, without_newer};
 pub use set_level::set_level;
 
-/// The payload of one normal log entry: commands that were gathered while the previous append was
-/// in flight, with the leader's time and a seed for everything that must look random.
+/// The content of one normal log entry: the commands that arrived during the previous append. It
+/// also has the leader's time, and a seed for everything that must look random.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Batch {
     /// The leader's clock when the batch was formed, in milliseconds since the Unix epoch. The

@@ -1,6 +1,8 @@
-//! Move tasks redrive the messages of a dead-letter queue to their sources, or to another queue.
+//! The catalog's commands and records for SQS move tasks.
 //!
-//! The catalog holds the tasks. Each source partition counts its own progress and reports it.
+//! A move task redrives the messages of a dead-letter queue to their sources, or to another queue.
+//! It spans all partitions of that queue, so the catalog holds it. Each partition moves its own
+//! messages, counts its progress, and reports it to the catalog.
 
 use bytes::Bytes;
 
@@ -15,7 +17,7 @@ pub struct StartMoveTask {
     /// The queue that the messages are in.
     #[prost(message, optional, tag = "2")]
     pub source: Option<ResourceKey>,
-    /// The queue that they go to; none if each goes to the queue that it left as a dead letter.
+    /// The destination queue. With `None`, each message returns to the queue that it came from.
     #[prost(message, optional, tag = "3")]
     pub destination: Option<ResourceKey>,
     /// The limit in messages per second; 0 for none.
@@ -29,10 +31,9 @@ pub struct StartMoveTask {
 /// Cancels a task. Messages in transit still arrive. Replies `MoveTask` or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct CancelMoveTask {
-    /// The task's id.
     #[prost(bytes = "bytes", tag = "1")]
     pub id: Bytes,
-    /// Its source.
+    /// The task's source queue.
     #[prost(message, optional, tag = "2")]
     pub source: Option<ResourceKey>,
 }
@@ -54,7 +55,7 @@ pub struct ReportMoveTask {
 /// A move task as the catalog holds it.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct MoveTask {
-    /// Rises from task to task.
+    /// The catalog's version when the task started, so later tasks have higher numbers.
     #[prost(uint64, tag = "1")]
     pub number: u64,
     /// The task's id for clients, 16 bytes.
@@ -63,22 +64,21 @@ pub struct MoveTask {
     /// The queue that the messages are in.
     #[prost(message, optional, tag = "3")]
     pub source: Option<ResourceKey>,
-    /// The queue that they go to, if it is the same for all.
+    /// The destination queue. With `None`, each message returns to the queue that it came from.
     #[prost(message, optional, tag = "4")]
     pub destination: Option<ResourceKey>,
     /// The limit in messages per second; 0 for none.
     #[prost(uint32, tag = "5")]
     pub rate_max: u32,
-    /// When it was started.
+    /// When the task started, in milliseconds since the Unix epoch.
     #[prost(uint64, tag = "6")]
     pub started_ms: u64,
-    /// The task's status.
     #[prost(enumeration = "MoveStatus", tag = "7")]
     pub status: i32,
-    /// The source's partitions when it was started.
+    /// One part for each partition that the source had when the task started.
     #[prost(message, repeated, tag = "8")]
     pub parts: Vec<MovePart>,
-    /// Why it fails; empty if it does not.
+    /// The reason for a failure, or empty.
     #[prost(string, tag = "9")]
     pub failure: String,
 }
@@ -89,10 +89,10 @@ pub struct MovePart {
     /// The partition's group.
     #[prost(uint64, tag = "1")]
     pub group: u64,
-    /// Messages that were to move when it began; absent before that.
+    /// The number of messages to move; `None` until the partition has started.
     #[prost(uint64, optional, tag = "2")]
     pub to_move: Option<u64>,
-    /// Messages that have arrived.
+    /// The number of messages that have reached their destination.
     #[prost(uint64, tag = "3")]
     pub moved: u64,
     /// Nothing more will move.
@@ -106,30 +106,28 @@ pub struct MovePart {
 pub enum MoveStatus {
     /// Never sent by this version.
     Unspecified = 0,
-    /// Messages move.
+    /// Messages are being moved.
     Running = 1,
     /// No more messages leave; those in transit still arrive.
     Cancelling = 2,
     /// All messages have moved.
     Completed = 3,
-    /// The task was cancelled.
     Cancelled = 4,
-    /// The task failed.
     Failed = 5,
 }
 
 impl MoveTask {
-    /// Whether it has not ended.
+    /// Whether the task is running or being cancelled.
     pub fn is_active(&self) -> bool {
         matches!(self.status(), MoveStatus::Running | MoveStatus::Cancelling)
     }
 
-    /// Messages that have arrived.
+    /// The number of messages that have reached their destination.
     pub fn moved(&self) -> u64 {
         self.parts.iter().map(|part| part.moved).sum()
     }
 
-    /// Messages that were to move; `None` before it is known of each partition.
+    /// The number of messages to move; `None` until every partition has reported its count.
     pub fn to_move(&self) -> Option<u64> {
         self.parts.iter().map(|part| part.to_move).sum()
     }

@@ -1,5 +1,7 @@
-//! Messages of idempotent producers. A producer numbers its calls, and repeats each one until all
-//! its records are stored. So a shard only has to remember the producer's last call.
+//! The shard command and reply for idempotent producers, whose retries never store a record twice.
+//!
+//! A producer numbers its calls, and repeats each one until all its records are stored. So a shard
+//! only has to remember each producer's last call, and which of that call's records it has.
 
 use bytes::Bytes;
 
@@ -58,7 +60,7 @@ pub struct Attempt {
     /// When the records arrived.
     #[prost(uint64, tag = "2")]
     pub arrived_ms: u64,
-    /// A bitmap of their positions in the call, lowest bit first.
+    /// A bitmap of the records' positions in the call, lowest bit first.
     #[prost(bytes = "vec", tag = "3")]
     pub numbers: Vec<u8>,
 }

@@ -1,4 +1,8 @@
 //! Finds a command's operation, and the feature level that it sets, without decoding the command.
+//!
+//! During an upgrade, each log entry records the feature level needed to read it. So the engine
+//! must recognise the commands that raise the level, in any kind of machine. Decoding every command
+//! for that would be slow, so this module reads only the first protobuf tags.
 
 use bytes::{Buf, Bytes};
 use prost::Message;
@@ -48,7 +52,7 @@ pub(crate) fn operation_tag(command: &[u8]) -> Option<u32> {
     operation(command).map(|(tag, _)| tag)
 }
 
-/// The tag and the bytes of a command's operation: of the first field that is not the invocation.
+/// The tag and the bytes of a command's operation, which is its first field after the invocation.
 fn operation(mut command: &[u8]) -> Option<(u32, &[u8])> {
     while command.has_remaining() {
         let key = varint(&mut command)?;

@@ -1,4 +1,7 @@
-//! Commands and replies of a partition of time series.
+//! Commands and replies of a partition of time series, which stores CloudWatch's metrics.
+//!
+//! A series gets either samples or the value of a *gauge*. A gauge is sent only when it changes,
+//! and its publisher's ticks confirm the rest. `crate::series` applies these commands.
 //!
 //! Times are seconds since the Unix epoch. The caller derives a series' id from its name. Names
 //! and units are opaque to the machine.
@@ -10,10 +13,9 @@ use super::set_level::SetLevel;
 /// One command to a partition of series.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct SeriesCommand {
-    /// The idempotency key, 16 bytes, or empty; as for queues.
+    /// The idempotency key (`base/idempotency.rs`): 16 bytes, or empty for none.
     #[prost(bytes = "bytes", tag = "1")]
     pub invocation: Bytes,
-    /// The operation.
     #[prost(oneof = "SeriesOp", tags = "2, 3, 4, 40")]
     pub op: Option<SeriesOp>,
 }
@@ -58,13 +60,12 @@ pub struct Write {
 /// A write to one series.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Update {
-    /// Evenly distributed, and less than `u64::MAX`.
+    /// The series' id. Ids must be evenly distributed, and less than `u64::MAX`.
     #[prost(fixed64, tag = "1")]
     pub id: u64,
-    /// The series' name.
     #[prost(bytes = "bytes", tag = "2")]
     pub name: Bytes,
-    /// The sample. A gauge takes its unit and its sum, and ends if it has a count of 0.
+    /// The sample. A gauge uses only the unit and the sum, and ends if the count is 0.
     #[prost(message, required, tag = "3")]
     pub point: Point,
     /// Whether a gauge grows by one each second, as an age does.
@@ -75,7 +76,7 @@ pub struct Update {
 /// A publisher's heartbeat: the gauges of its session still have their values.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Tick {
-    /// A random number, not 0.
+    /// The session's random id, which is never 0.
     #[prost(fixed64, tag = "1")]
     pub session: u64,
     /// Whether this tick opens the session.
@@ -95,7 +96,6 @@ pub struct Point {
     /// Samples of different units are never merged.
     #[prost(uint32, tag = "2")]
     pub unit: u32,
-    /// The samples.
     #[prost(message, required, tag = "3")]
     pub summary: Summary,
 }
@@ -106,16 +106,13 @@ pub struct Summary {
     /// The number of samples, which may be fractional.
     #[prost(double, tag = "1")]
     pub count: f64,
-    /// Their sum.
     #[prost(double, tag = "2")]
     pub sum: f64,
-    /// The least.
     #[prost(double, tag = "3")]
     pub min: f64,
-    /// The greatest.
     #[prost(double, tag = "4")]
     pub max: f64,
-    /// Ascending. Empty if all samples are equal, or if some of them are unknown.
+    /// The histogram, in ascending order. Empty if all samples are equal, or some are unknown.
     #[prost(message, repeated, tag = "5")]
     pub(crate) bins: Vec<Bin>,
     /// How often the width of the bins was doubled.
@@ -143,16 +140,16 @@ pub struct Read {
 /// Consecutive periods of one series.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct TimeRange {
-    /// The series.
+    /// The series' id.
     #[prost(fixed64, tag = "1")]
     pub id: u64,
     /// The start of the first period. It is rounded down to a minute for periods of 60 s or more.
     #[prost(uint64, tag = "2")]
     pub start_s: u64,
-    /// Exclusive.
+    /// The end of the range, exclusive.
     #[prost(uint64, tag = "3")]
     pub end_s: u64,
-    /// Less than 60, or a multiple of 60.
+    /// The length of a period: less than 60, or a multiple of 60.
     #[prost(uint64, tag = "4")]
     pub period_s: u64,
     /// Whether the points keep their histograms.

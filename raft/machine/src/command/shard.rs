@@ -1,4 +1,8 @@
-//! Commands and replies of a shard, an ordered log of records.
+//! Commands and replies of a shard: a Raft group that stores an ordered log of records.
+//!
+//! Kinesis streams, Firehose buffers, log groups and function code are all stored in shards. This
+//! file has the common operations. `buffer.rs`, `log_streams.rs` and `producer.rs` have the
+//! parameters of the special ones. `crate::shard` applies them all.
 
 use bytes::Bytes;
 use prost::Message as _;
@@ -11,10 +15,9 @@ use super::set_level::SetLevel;
 /// One command to a shard.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct ShardCommand {
-    /// The idempotency key of the API call, 16 bytes, or empty; as for queues.
+    /// The API call's idempotency key (`base/idempotency.rs`): 16 bytes, or empty for none.
     #[prost(bytes = "bytes", tag = "1")]
     pub invocation: Bytes,
-    /// The operation.
     #[prost(
         oneof = "ShardOp",
         tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 40, 41"
@@ -26,7 +29,7 @@ impl ShardCommand {
     /// The tag of [`ShardOp::Configure`].
     pub(crate) const CONFIGURE: u32 = 6;
 
-    /// A node's own command, as it is proposed.
+    /// Encodes a command without an idempotency key, for a node's own work.
     pub fn own(op: ShardOp) -> Bytes {
         let command = ShardCommand { invocation: Bytes::new(), op: Some(op) };
         command.encode_to_vec().into()
@@ -46,8 +49,8 @@ pub enum ShardOp {
     /// Closes the shard permanently. Replies `Span`.
     #[prost(message, tag = "4")]
     Close(CloseShard),
-    /// Drops records that are too old. Any command does; this one is for shards that get none.
-    /// Replies `Done`.
+    /// Drops expired records. Every batch does that, so only an idle shard needs this. Replies
+    /// `Done`.
     #[prost(message, tag = "5")]
     Expire(Expire),
     /// Adopts the stream's settings. Proposed by the group's leader whenever the catalog's are
@@ -109,7 +112,7 @@ pub struct CloseShard {}
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Expire {}
 
-/// The settings that a shard's machine has to know.
+/// Copies the settings that a shard's machine needs from the catalog.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Configure {
     /// The version of the catalog's record.
@@ -118,10 +121,10 @@ pub struct Configure {
     /// How long records are kept.
     #[prost(uint64, tag = "2")]
     pub retention_ms: u64,
-    /// How many records the shard takes in a second; 0 for any number.
+    /// The limit on records written each second; 0 for no limit.
     #[prost(uint32, tag = "3")]
     pub records_per_second: u32,
-    /// How many bytes of data and partition keys it takes in a second; 0 for any number.
+    /// The limit on the bytes of data and partition keys written each second; 0 for no limit.
     #[prost(uint64, tag = "4")]
     pub bytes_per_second: u64,
     /// Records that arrived before this time were too old when the retention last grew. In
@@ -138,7 +141,7 @@ pub struct Configure {
 /// throughput limit is skipped.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct PutRecords {
-    /// In their order.
+    /// The records, in order.
     #[prost(message, repeated, tag = "1")]
     pub entries: Vec<RecordEntry>,
 }
@@ -146,13 +149,13 @@ pub struct PutRecords {
 /// A record to be put.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct RecordEntry {
-    /// Its position in the call, which may span several shards.
+    /// The record's position in the call, which may span several shards.
     #[prost(uint32, tag = "1")]
     pub number: u32,
-    /// Its partition key, at most 256 characters.
+    /// At most 256 characters.
     #[prost(string, tag = "2")]
     pub partition_key: String,
-    /// Its data, at most 10 MiB.
+    /// At most 10 MiB.
     #[prost(bytes = "bytes", tag = "3")]
     pub data: Bytes,
 }
@@ -160,16 +163,15 @@ pub struct RecordEntry {
 /// A record of a shard.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Record {
-    /// How many records the shard had before.
+    /// The record's position in the shard, counting from 0.
     #[prost(uint64, tag = "1")]
     pub index: u64,
-    /// When it was put.
+    /// When the shard stored the record.
     #[prost(uint64, tag = "2")]
     pub arrived_ms: u64,
-    /// Its partition key in UTF-8. Like the data, it keeps a block or a peer's message in memory.
+    /// The partition key in UTF-8. Like the data, it keeps a block or a peer's message in memory.
     #[prost(bytes = "bytes", tag = "3")]
     pub partition_key: Bytes,
-    /// Its data.
     #[prost(bytes = "bytes", tag = "4")]
     pub data: Bytes,
     /// Whether the data is an [envelope](super::envelope).
@@ -178,7 +180,7 @@ pub struct Record {
 }
 
 impl Record {
-    /// Its partition key as a string. Empty if a peer has sent one that is not UTF-8.
+    /// The partition key as a string. Empty if a peer has sent one that is not UTF-8.
     pub fn key(&self) -> &str {
         std::str::from_utf8(&self.partition_key).unwrap_or_default()
     }
@@ -190,7 +192,7 @@ pub struct ReadRecords {
     /// The index of the first record.
     #[prost(uint64, tag = "1")]
     pub from: u64,
-    /// Records that arrived earlier are passed over.
+    /// Records that arrived earlier are skipped.
     #[prost(uint64, tag = "2")]
     pub since_ms: u64,
     /// The limit on records. With 0, only the span and the load since `since_ms` are returned.
@@ -199,7 +201,7 @@ pub struct ReadRecords {
     /// The read stops after the record that reaches this many bytes of data and keys.
     #[prost(uint64, tag = "4")]
     pub bytes_max: u64,
-    /// The subscription that this is for, if it is for one.
+    /// The subscription that makes this read, if any.
     #[prost(message, optional, tag = "5")]
     pub subscription: Option<Subscription>,
     /// Whether this counts towards the shard's shared read limit.
@@ -207,19 +209,18 @@ pub struct ReadRecords {
     pub is_limited: bool,
 }
 
-/// A consumer's subscription to a shard. A later one takes the place of an earlier one.
+/// A consumer's subscription to a shard. A later one replaces an earlier one.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Subscription {
-    /// Tells the consumers of a shard apart.
+    /// Identifies the consumer within the shard.
     #[prost(uint64, tag = "1")]
     pub consumer: u64,
-    /// When it began.
+    /// When the subscription began.
     #[prost(uint64, tag = "2")]
     pub began_ms: u64,
-    /// A random number.
+    /// The subscription's random id.
     #[prost(uint64, tag = "3")]
     pub id: u64,
-    /// Whether it is over.
     #[prost(bool, tag = "4")]
     pub has_ended: bool,
 }
@@ -227,7 +228,6 @@ pub struct Subscription {
 /// The result of a read.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Records {
-    /// The records.
     #[prost(message, repeated, tag = "1")]
     pub records: Vec<Record>,
     /// The index at which to resume.
@@ -270,7 +270,7 @@ pub struct Span {
     /// When the last record arrived; 0 if there never was one.
     #[prost(uint64, tag = "3")]
     pub last_arrived_ms: u64,
-    /// Whether it takes no more records.
+    /// Whether the shard accepts no more records.
     #[prost(bool, tag = "4")]
     pub is_closed: bool,
     /// The shard's time when this was read.
@@ -281,7 +281,6 @@ pub struct Span {
 /// The reply to a command.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct ShardReply {
-    /// The answer.
     #[prost(oneof = "ShardAnswer", tags = "1, 2, 3, 4, 5, 6, 7")]
     pub answer: Option<ShardAnswer>,
 }
@@ -295,7 +294,6 @@ pub enum ShardAnswer {
     /// Where records were put.
     #[prost(message, tag = "2")]
     Placed(Placed),
-    /// Rejected.
     #[prost(enumeration = "ShardRejection", tag = "3")]
     Rejected(i32),
     /// The shard's range.
@@ -319,13 +317,13 @@ pub struct Done {}
 /// The records of one command. Their indexes are consecutive.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Placed {
-    /// The index of the first one.
+    /// The index of the first record.
     #[prost(uint64, tag = "1")]
     pub first: u64,
-    /// When they arrived.
+    /// When the shard stored the records.
     #[prost(uint64, tag = "2")]
     pub arrived_ms: u64,
-    /// Their positions in the call, in order. Missing records were throttled.
+    /// The records' positions in the call, in order. Missing records were throttled.
     #[prost(uint32, repeated, tag = "3")]
     pub numbers: Vec<u32>,
 }
@@ -336,7 +334,7 @@ pub struct Placed {
 pub enum ShardRejection {
     /// Never sent by this version.
     Unspecified = 0,
-    /// It is closed: its records belong to its children.
+    /// The shard is closed, and new records belong to its children.
     Closed = 1,
     /// The shared read limit is used up.
     Throttled = 2,

@@ -1,4 +1,8 @@
-//! The operation that moves blocks to a bucket. Shards, topics and video streams accept it.
+//! The command that replaces a group's oldest local blocks with an object in a bucket.
+//!
+//! The leader proposes it after the upload has succeeded, so all replicas drop the same blocks at
+//! the same log index. Shards, topics and video streams accept it under one tag. `base/tier`
+//! explains tiered storage.
 
 use bytes::Bytes;
 use prost::Message as _;
@@ -6,7 +10,7 @@ use prost::Message as _;
 /// Ends an upload: the oldest local blocks are now in an object. Or declares an object lost.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Tier {
-    /// Without blocks, it only uses up its sequence.
+    /// An object without blocks only consumes its sequence, which cancels unfinished uploads.
     #[prost(message, required, tag = "1")]
     pub(crate) object: Object,
     /// The group's key, if this is its first encrypted object.
@@ -14,14 +18,14 @@ pub struct Tier {
     pub(crate) key: Vec<u8>,
 }
 
-/// All that a replica knows of an object.
+/// A replica's record of one object.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub(crate) struct Object {
     #[prost(uint64, tag = "1")]
     pub(crate) sequence: u64,
     #[prost(fixed64, tag = "2")]
     pub(crate) nonce: u64,
-    /// Its live part. The object may begin with blocks that have been dropped.
+    /// The live part of the object, which may begin with blocks that have been dropped.
     #[prost(message, required, tag = "3")]
     pub(crate) extent: Extent,
     #[prost(uint32, tag = "4")]
@@ -32,7 +36,7 @@ pub(crate) struct Object {
     pub(crate) index_checksum: u32,
     #[prost(bool, tag = "7")]
     pub(crate) is_encrypted: bool,
-    /// An operator has accepted its loss. Reads skip it, and it expires as usual.
+    /// Whether an operator has accepted the object's loss. Reads skip it, and it expires as usual.
     #[prost(bool, tag = "8")]
     pub(crate) is_lost: bool,
 }
@@ -50,7 +54,7 @@ pub(crate) struct Extent {
     pub(crate) newest_ms: u64,
 }
 
-/// A command with this operation alone, as all three kinds read it.
+/// A command with only this operation. All three kinds decode it as their own command type.
 #[derive(Clone, PartialEq, prost::Message)]
 struct TierCommand {
     #[prost(message, required, tag = "41")]
@@ -74,12 +78,12 @@ impl Extent {
         Extent { first: number, end: number + 1, oldest_ms: time_ms, newest_ms: time_ms }
     }
 
-    /// Extends it to the end of a later one.
+    /// Extends this extent to the end of a later one.
     pub(crate) fn with(self, later: Extent) -> Extent {
         Extent { end: later.end, newest_ms: later.newest_ms, ..self }
     }
 
-    /// Whether it has nothing for a reader that starts at this number and time.
+    /// Whether a reader that starts at this number and time can skip the whole extent.
     pub(crate) fn is_before(&self, from: u64, since_ms: u64) -> bool {
         self.end <= from || self.newest_ms < since_ms
     }

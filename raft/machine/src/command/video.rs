@@ -1,4 +1,9 @@
-//! Commands, queries and replies of a video stream. Times are milliseconds since the Unix epoch.
+//! Commands, queries and replies of a Kinesis video stream.
+//!
+//! A producer uploads *fragments*, each a short piece of video. A fragment can be too large for one
+//! log entry, so it is stored in *parts*. The node reserves a number, appends the parts, and closes
+//! the fragment. Closing adds a row to the stream's index, which makes the fragment visible.
+//! `crate::video` applies these commands. Times are milliseconds since the Unix epoch.
 
 use std::ops::{Bound, RangeBounds};
 
@@ -11,7 +16,6 @@ use super::shard::Configure;
 /// One command to a video stream. Each is safe to retry without an idempotency key.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct VideoCommand {
-    /// The operation.
     #[prost(oneof = "VideoOp", tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 40, 41")]
     pub op: Option<VideoOp>,
 }
@@ -78,16 +82,16 @@ pub struct Append {
 /// The end of a fragment.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Close {
-    /// Its row. The machine sets the number, the position and the running totals.
+    /// The fragment's row. The machine sets the number, the position and the running totals.
     #[prost(message, required, tag = "1")]
     pub fragment: Fragment,
-    /// Its last part.
+    /// The fragment's last part.
     #[prost(bytes = "bytes", tag = "2")]
     pub data: Bytes,
     /// Identifies the producer's connection: the first number that was reserved for it.
     #[prost(uint64, tag = "3")]
     pub connection: u64,
-    /// The cluster's SHA-256.
+    /// The SHA-256 of the fragment's Matroska cluster, by which a resend is recognised.
     #[prost(bytes = "vec", tag = "4")]
     pub digest: Vec<u8>,
     /// The details of a [`Notification`], if one is wanted.
@@ -98,66 +102,64 @@ pub struct Close {
     pub connected_ms: u64,
 }
 
-/// A row of the index.
+/// A fragment's row in the index.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Fragment {
-    /// How many fragments were stored before it.
+    /// The number of fragments that were stored before this one.
     #[prost(uint64, tag = "1")]
     pub position: u64,
-    /// Rises with the position, with gaps.
+    /// The fragment number that clients see. It rises with the position, with gaps.
     #[prost(uint64, tag = "2")]
     pub number: u64,
-    /// When it began to arrive. Never lower than its predecessor's.
+    /// When the fragment began to arrive. It is never earlier than the previous fragment's.
     #[prost(uint64, tag = "3")]
     pub server_ms: u64,
-    /// Its start by the producer's clock.
+    /// The start by the producer's clock.
     #[prost(uint64, tag = "4")]
     pub producer_ms: u64,
-    /// Its duration.
     #[prost(uint64, tag = "5")]
     pub duration_ms: u64,
-    /// Where its predecessor ends on the timeline. Rises with the position.
+    /// Where the previous fragment ends on the timeline. It rises with the position.
     #[prost(uint64, tag = "6")]
     pub elapsed_ms: u64,
-    /// Its start on a timeline that follows the producer's clock, but has no gaps at breaks.
+    /// The start on a timeline that follows the producer's clock, but has no gaps at breaks.
     #[prost(uint64, tag = "7")]
     pub timeline_ms: u64,
     /// How often the header has changed or the producer's clock has jumped, up to this fragment.
     #[prost(uint64, tag = "8")]
     pub breaks: u64,
-    /// Its size before encryption, without the header.
+    /// The size before encryption, without the header.
     #[prost(uint64, tag = "9")]
     pub bytes: u64,
-    /// A hash of its header.
+    /// A hash of the header.
     #[prost(fixed64, tag = "10")]
     pub header_id: u64,
-    /// Whether its first frame is a key frame.
+    /// Whether the first frame is a key frame.
     #[prost(bool, tag = "11")]
     pub starts_with_key: bool,
-    /// Whether its header and parts are envelopes.
+    /// Whether the header and the parts are encrypted envelopes.
     #[prost(bool, tag = "12")]
     pub is_sealed: bool,
-    /// The number that was reserved for it. It keeps that number unless it was overtaken.
+    /// The reserved number. The fragment keeps it, unless a later fragment was closed first.
     #[prost(uint64, tag = "13")]
     pub reserved: u64,
     /// The block of each part.
     #[prost(uint64, repeated, tag = "14")]
     pub blocks: Vec<u64>,
-    /// Its header. Absent in replies, and if the previous row of its page has the same one.
+    /// The header. Absent in replies, and if the previous row of the page has the same one.
     #[prost(bytes = "bytes", optional, tag = "15")]
     pub header: Option<Bytes>,
-    /// Whether some of its frames are shown before its first one, as in an open GOP.
+    /// Whether some frames are shown before the first one, as in an open group of pictures.
     #[prost(bool, tag = "16")]
     pub has_leading_frames: bool,
 }
 
 impl Fragment {
-    /// Whether all of its frames can be decoded without its predecessor.
+    /// Whether all frames can be decoded without the previous fragment.
     pub fn is_independent(&self) -> bool {
         self.starts_with_key && !self.has_leading_frames
     }
 
-    /// The number of its parts.
     pub fn parts(&self) -> usize {
         self.blocks.len()
     }
@@ -166,7 +168,6 @@ impl Fragment {
 /// A stored fragment that is still to be announced.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Notification {
-    /// Its row.
     #[prost(message, required, tag = "1")]
     pub fragment: Fragment,
     /// Opaque bytes.
@@ -174,13 +175,13 @@ pub struct Notification {
     pub details: Bytes,
 }
 
-/// Lists fragments from one page: the first or the last that may have some.
+/// Lists fragments from one page of the index: the first or the last page that may match.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct List {
     /// The wanted fragments.
     #[prost(message, required, tag = "1")]
     pub select: Select,
-    /// The most to return.
+    /// The limit on fragments.
     #[prost(uint64, tag = "2")]
     pub limit: u64,
     /// Whether to list by falling position.
@@ -194,10 +195,10 @@ pub struct List {
 /// Names a stored part.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct ReadPart {
-    /// Its fragment's [`Fragment::reserved`].
+    /// The [`Fragment::reserved`] of the part's fragment.
     #[prost(uint64, tag = "1")]
     pub reserved: u64,
-    /// Its block.
+    /// The number of the part's block.
     #[prost(uint64, tag = "2")]
     pub block: u64,
 }
@@ -228,7 +229,7 @@ pub struct VideoReply {
     pub data: Option<Bytes>,
 }
 
-/// The fragments whose fields all lie in given ranges.
+/// A filter for the fragments whose fields all lie in given ranges.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Select {
     #[prost(message, required, tag = "1")]
@@ -256,43 +257,43 @@ impl Select {
     /// Every fragment.
     pub const ALL: Select = Select::of([Interval { min: 0, max: u64::MAX }; 5]);
 
-    /// Narrows it by position.
+    /// Narrows the filter by position.
     pub fn positions(mut self, range: impl RangeBounds<u64>) -> Select {
         self.positions.narrow(range);
         self
     }
 
-    /// Narrows it by number.
+    /// Narrows the filter by fragment number.
     pub fn numbers(mut self, range: impl RangeBounds<u64>) -> Select {
         self.numbers.narrow(range);
         self
     }
 
-    /// Narrows it by server time.
+    /// Narrows the filter by server time.
     pub fn server_ms(mut self, range: impl RangeBounds<u64>) -> Select {
         self.server_ms.narrow(range);
         self
     }
 
-    /// Narrows it by producer time.
+    /// Narrows the filter by producer time.
     pub fn producer_ms(mut self, range: impl RangeBounds<u64>) -> Select {
         self.producer_ms.narrow(range);
         self
     }
 
-    /// Narrows it by [`Fragment::elapsed_ms`].
+    /// Narrows the filter by [`Fragment::elapsed_ms`].
     pub fn elapsed_ms(mut self, range: impl RangeBounds<u64>) -> Select {
         self.elapsed_ms.narrow(range);
         self
     }
 
-    /// The narrowest selection that has this row.
+    /// The narrowest filter that matches this row.
     pub(crate) fn only(row: &Fragment) -> Select {
         let keys = [row.position, row.number, row.server_ms, row.producer_ms, row.elapsed_ms];
         Select::of(keys.map(|key| Interval { min: key, max: key }))
     }
 
-    /// The narrowest selection that includes both.
+    /// The narrowest filter that includes both.
     pub(crate) fn with(&self, other: &Select) -> Select {
         let mut all = self.intervals();
         for (own, other) in all.iter_mut().zip(other.intervals()) {
@@ -301,7 +302,7 @@ impl Select {
         Select::of(all)
     }
 
-    /// Whether a fragment could be in both.
+    /// Whether a fragment could match both filters.
     pub(crate) fn overlaps(&self, other: &Select) -> bool {
         let mut pairs = self.intervals().into_iter().zip(other.intervals());
         pairs.all(|(own, other)| own.min.max(other.min) <= own.max.min(other.max))

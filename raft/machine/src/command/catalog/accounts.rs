@@ -1,11 +1,15 @@
-//! The limits of an account over all regions, and the bounds on the catalog's size.
+//! The limits that keep one account from exhausting a shared cluster.
+//!
+//! Unlike AWS's quotas (`quotas.rs`), they apply over all regions and measure the nodes' resources.
+//! An operator can set each limit for an account. The catalog enforces the one on its own memory,
+//! and the nodes enforce the others.
 
 use super::{ResourceRecord, ResourceType};
 
 /// The account whose root user administers the cluster.
 pub const CLUSTER_ACCOUNT: &str = "000000000000";
 
-/// The kinds of limits.
+/// A limit that an operator can set for an account.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AccountLimit {
     /// The memory of the account's records in the catalog, which every node holds.
@@ -23,7 +27,7 @@ impl AccountLimit {
     pub const ALL: [AccountLimit; 4] =
         [Self::CatalogBytes, Self::OpenReplicas, Self::StoredBytes, Self::CallsPerSecond];
 
-    /// Its name for operators. An account's record has its own limit under this attribute.
+    /// The name that operators use. An account's record stores the limit under this attribute.
     pub fn name(self) -> &'static str {
         match self {
             Self::CatalogBytes => "catalog-bytes",
@@ -46,8 +50,8 @@ pub struct CatalogRoom {
 }
 
 impl ResourceRecord {
-    /// The account whose limit it counts towards. Buckets and access keys have one namespace for
-    /// all accounts. The cluster's own records have an empty account.
+    /// The account that this record counts towards. Buckets and access keys share one namespace, so
+    /// an attribute names their account. The cluster's own records have an empty account.
     pub(crate) fn owner(&self) -> &str {
         let Some(key) = &self.key else {
             return "";

@@ -1,5 +1,11 @@
-//! How a stream's shards succeed each other. Nothing here takes quadratic time, because a stream
-//! may have a year's closed shards.
+//! How the shards of a Kinesis stream succeed each other when they are split or merged.
+//!
+//! A child shard opens only after all its ancestors have closed, which keeps each key's records in
+//! order. Parents close at different times, but clients must always see one open shard for each
+//! hash key. This module computes that view. An *intermediate* shard is created closed, without a
+//! group, and only links parents to children.
+//!
+//! Nothing here takes quadratic time, because a stream may have a year's closed shards.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +21,6 @@ pub struct Lineage {
 }
 
 impl Lineage {
-    /// The lineage of a stream.
     pub fn of(stream: &StreamRecord) -> Lineage {
         let mut lineage = Lineage::default();
         for shard in &stream.shards {
@@ -63,13 +68,13 @@ impl Lineage {
 }
 
 impl StreamRecord {
-    /// The shard with this number.
     pub fn shard(&self, number: u32) -> Option<&ShardRecord> {
         let index = self.shards.binary_search_by_key(&number, |shard| shard.number);
         self.shards.get(index.ok()?)
     }
 
-    /// The shard with this group. Groups rise with numbers, but intermediate shards have none.
+    /// Finds the shard with this group by binary search. Group ids rise with shard numbers, but
+    /// intermediate shards have no group.
     pub fn shard_of_group(&self, group: u64) -> Option<&ShardRecord> {
         let mut rest = &self.shards[..];
         while !rest.is_empty() {

@@ -1,4 +1,8 @@
-//! Commands and replies of the catalog.
+//! The commands and replies of the catalog, the Raft group that records what exists and where.
+//!
+//! This file lists every operation, answer and reason for a rejection. The submodules define the
+//! operations' parameters and the records that the catalog stores. `crate::catalog` applies them.
+//! The tags are in logs on disk, so they never change.
 
 use bytes::Bytes;
 
@@ -34,10 +38,9 @@ pub use transaction::{RangeRead, RecordRead, Transaction};
 /// One command to the catalog.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct CatalogCommand {
-    /// The idempotency key of the API call, 16 bytes, or empty; as for queues.
+    /// The API call's idempotency key (`base/idempotency.rs`): 16 bytes, or empty for none.
     #[prost(bytes = "bytes", tag = "1")]
     pub invocation: Bytes,
-    /// The operation.
     #[prost(
         oneof = "CatalogOp",
         tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 23, 24, \
@@ -55,7 +58,7 @@ pub enum CatalogOp {
     /// Registers a node and its addresses, at each start.
     #[prost(message, tag = "2")]
     RegisterNode(NodeRecord),
-    /// Creates a resource with its groups, or finds the same one.
+    /// Creates a resource with its groups, or returns an existing one that matches.
     #[prost(message, tag = "3")]
     CreateResource(CreateResource),
     /// Deletes a resource with its groups.
@@ -64,10 +67,10 @@ pub enum CatalogOp {
     /// Changes attributes of a resource.
     #[prost(message, tag = "5")]
     SetAttributes(SetAttributes),
-    /// Gives a resource tags.
+    /// Adds or overwrites tags of a resource.
     #[prost(message, tag = "6")]
     TagResource(TagResource),
-    /// Takes tags from a resource.
+    /// Removes tags from a resource.
     #[prost(message, tag = "7")]
     UntagResource(UntagResource),
     /// Adds a permission to a queue's policy.
@@ -132,7 +135,6 @@ pub enum CatalogOp {
 /// The reply to a command.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct CatalogReply {
-    /// The answer.
     #[prost(oneof = "CatalogAnswer", tags = "1, 2, 3, 4, 5")]
     pub answer: Option<CatalogAnswer>,
 }
@@ -143,16 +145,16 @@ pub enum CatalogAnswer {
     /// Success, without a result.
     #[prost(message, tag = "1")]
     Done(Done),
-    /// The resource as it now is.
+    /// The resource's record after the command.
     #[prost(message, tag = "2")]
     Resource(ResourceRecord),
     /// The command was rejected.
     #[prost(message, tag = "3")]
     Rejected(CatalogRejection),
-    /// The move task as it now is.
+    /// The move task after the command.
     #[prost(message, boxed, tag = "4")]
     MoveTask(Box<MoveTask>),
-    /// The node as it is known now.
+    /// The node's record, with its assigned id.
     #[prost(message, tag = "5")]
     Node(NodeRecord),
 }
@@ -164,13 +166,12 @@ pub struct Done {}
 /// The reason why the catalog rejected a command.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct CatalogRejection {
-    /// The reason.
     #[prost(enumeration = "RejectionReason", tag = "1")]
     pub reason: i32,
     /// The subject of the rejection: an attribute, a node or a redrive policy.
     #[prost(string, tag = "2")]
     pub subject: String,
-    /// The numbers, if the reason is [`RejectionReason::OverQuota`].
+    /// The limit and the usage, if the reason is [`RejectionReason::OverQuota`].
     #[prost(message, optional, tag = "3")]
     pub exceeded: Option<QuotaExceeded>,
 }
@@ -191,7 +192,7 @@ pub enum RejectionReason {
     NodeIsAnother = 4,
     /// There are no nodes to place a partition on.
     NoNodes = 5,
-    /// A resource would have more tags than it may.
+    /// A resource would exceed its limit on tags.
     TooManyTags = 6,
     /// The dead-letter queue of the redrive policy `subject` does not exist.
     NoDeadLetterTarget = 7,
@@ -199,17 +200,17 @@ pub enum RejectionReason {
     DeadLetterTargetOfOtherAccount = 8,
     /// The dead-letter queue is in another region.
     DeadLetterTargetOfOtherRegion = 9,
-    /// One of the two is FIFO, the other is not.
+    /// Only one of the queue and its dead-letter queue is FIFO.
     DeadLetterTargetOfOtherType = 10,
-    /// Its redrive allow policy does not admit the queue.
+    /// The dead-letter queue's redrive allow policy denies the queue.
     DeadLetterTargetDenies = 11,
-    /// The policy has a statement that is called `subject`.
+    /// The policy already has a statement labelled `subject`.
     LabelExists = 12,
     /// The policy has no statement labelled `subject`.
     NoSuchLabel = 13,
-    /// The policy would have more statements than it may: `subject`, a number.
+    /// The policy would have `subject` statements, which is over the limit.
     TooManyStatements = 14,
-    /// The policy would be longer than it may: `subject` bytes.
+    /// The policy would have `subject` bytes, which is over the limit.
     PolicyTooLong = 15,
     /// The queue `subject` is not the dead-letter queue of any queue.
     NotForDeadLetters = 16,
@@ -217,7 +218,7 @@ pub enum RejectionReason {
     NoMoveDestination = 17,
     /// Messages would move to the queue that they are in.
     MoveToItself = 18,
-    /// One of the two is FIFO, the other is not.
+    /// Only one of the source and the destination is FIFO.
     MoveDestinationOfOtherType = 19,
     /// Another move task of the queue has not ended.
     MoveTaskRuns = 20,
@@ -231,7 +232,7 @@ pub enum RejectionReason {
     ResourceChanged = 24,
     /// The queue has no policy that a statement called `subject` could be removed from.
     NoPolicy = 25,
-    /// The node `subject` was taken out of the cluster.
+    /// The node `subject` was removed from the cluster.
     NodeRemoved = 26,
     /// There is no node `subject`.
     NoSuchNode = 27,

@@ -1,7 +1,7 @@
-//! Quotas for each account and region.
+//! AWS's service quotas for each account and region, and how much of them each resource uses.
 //!
-//! The limits travel in the commands. So replicas agree whatever their nodes' flags are, and
-//! concurrent calls are counted exactly.
+//! The catalog checks a quota while it applies a command, so concurrent calls are counted exactly.
+//! The limits travel in the commands. So replicas agree even if their nodes have different flags.
 
 use std::collections::BTreeMap;
 
@@ -28,42 +28,41 @@ pub enum Quota {
     OnDemandStreams = 5,
     /// Open shards of provisioned streams. During resharding, children count instead of parents.
     Shards = 6,
-    /// Tables.
+    /// DynamoDB tables.
     Tables = 7,
     /// Customer managed KMS keys.
     Keys = 8,
     /// Aliases of KMS keys.
     KeyAliases = 9,
-    /// Buckets.
+    /// S3 buckets.
     Buckets = 10,
     /// Databases and tables of Glue together.
     GlueObjects = 11,
-    /// Delivery streams.
+    /// Firehose delivery streams.
     DeliveryStreams = 12,
     /// Lambda functions.
     Functions = 13,
-    /// Event source mappings.
+    /// Lambda's event source mappings.
     EventSourceMappings = 14,
-    /// Log groups.
+    /// Log groups of CloudWatch Logs.
     LogGroups = 15,
     /// Bytes of the code of functions and applications.
     FunctionCodeBytes = 16,
     /// Flink applications.
     Applications = 17,
-    /// Video streams.
+    /// Kinesis video streams.
     VideoStreams = 18,
 }
 
 /// Why a quota rejects a command.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct QuotaExceeded {
-    /// The quota.
     #[prost(enumeration = "Quota", tag = "1")]
     pub quota: i32,
     /// The account's limit.
     #[prost(uint64, tag = "2")]
     pub limit: u64,
-    /// Its current usage.
+    /// The account's usage before the command.
     #[prost(uint64, tag = "3")]
     pub used: u64,
     /// The amount that the command would add.

@@ -1,4 +1,8 @@
-//! The catalog's records: nodes, resources and groups.
+//! The records that the catalog stores: nodes, resources and Raft groups.
+//!
+//! A *resource* is anything that a client names, such as a queue or an IAM role. If it holds data,
+//! its record lists one group for each partition. A group's record lists the nodes of its replicas.
+//! The same protobuf messages serve in commands, in replies and as the catalog's rows.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -10,20 +14,19 @@ use super::streams::StreamRecord;
 /// A node's identity and addresses.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct NodeRecord {
-    /// The node id.
     #[prost(uint64, tag = "1")]
     pub node_id: u64,
     /// The random id of the node's data directory. The same node id with another incarnation has
     /// lost its votes, and is rejected.
     #[prost(bytes = "bytes", tag = "2")]
     pub incarnation: Bytes,
-    /// `host:port` of its peer listener.
+    /// `host:port` of the node's peer listener.
     #[prost(string, tag = "3")]
     pub peer_address: String,
-    /// `host:port` of its AWS API.
+    /// `host:port` of the node's AWS API.
     #[prost(string, tag = "4")]
     pub api_address: String,
-    /// `host:port` of its admin listener.
+    /// `host:port` of the node's admin listener.
     #[prost(string, tag = "5")]
     pub admin_address: String,
     /// Failure zone; empty if unknown.
@@ -119,8 +122,8 @@ pub enum ResourceType {
 }
 
 impl ResourceType {
-    /// Whether a transaction can write it: IAM's records, and applications and video streams to
-    /// delete them by version.
+    /// Whether a transaction may write this type. IAM's records qualify. So do applications and
+    /// video streams, which use a transaction to be deleted at a given version.
     pub(crate) fn allows_transactions(self) -> bool {
         (ResourceType::Account..=ResourceType::TokenKey).contains(&self)
             || matches!(self, ResourceType::Application | ResourceType::VideoStream)
@@ -158,16 +161,15 @@ impl ResourceType {
 /// Identifies a resource by type, account, region and name. The default type is a queue.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, prost::Message)]
 pub struct ResourceKey {
-    /// The resource's type.
     #[prost(enumeration = "ResourceType", tag = "4")]
     pub resource_type: i32,
-    /// 12 digits.
+    /// The account id, 12 digits.
     #[prost(string, tag = "1")]
     pub account: String,
-    /// Such as `us-east-1`.
+    /// The region, such as `us-east-1`.
     #[prost(string, tag = "2")]
     pub region: String,
-    /// Its name, such as a queue's, with `.fifo` if that is FIFO.
+    /// The resource's name. A FIFO queue's name includes `.fifo`.
     #[prost(string, tag = "3")]
     pub name: String,
 }
@@ -197,8 +199,8 @@ impl ResourceKey {
 }
 
 impl fmt::Display for ResourceKey {
-    /// As operators read and give it: `account/region/name`. A topic's deliveries have its name,
-    /// and say so.
+    /// Formats the key for operators, as `account/region/name`. A queue of deliveries has its
+    /// sender's name, so it gets a suffix.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}/{}/{}", self.account, self.region, self.name)?;
         match self.resource_type() {
@@ -210,13 +212,13 @@ impl fmt::Display for ResourceKey {
     }
 }
 
-/// One growth of a resource.
+/// Records that a resource gained partitions, so that a retry can find its earlier partition.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Growth {
     /// The partition count before.
     #[prost(uint32, tag = "1")]
     pub partitions: u32,
-    /// When it grew.
+    /// When the resource grew, in milliseconds since the Unix epoch.
     #[prost(uint64, tag = "2")]
     pub at_ms: u64,
 }
@@ -224,25 +226,23 @@ pub struct Growth {
 /// A resource as the catalog holds it.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct ResourceRecord {
-    /// The resource's key.
     #[prost(message, optional, tag = "1")]
     pub key: Option<ResourceKey>,
     /// Every settable attribute, in canonical form.
     #[prost(btree_map = "string, string", tag = "2")]
     pub attributes: BTreeMap<String, String>,
-    /// Tags.
     #[prost(btree_map = "string, string", tag = "3")]
     pub tags: BTreeMap<String, String>,
-    /// When it was created.
+    /// When the resource was created, in milliseconds since the Unix epoch.
     #[prost(uint64, tag = "4")]
     pub created_ms: u64,
-    /// When its attributes last changed.
+    /// When the attributes last changed, in milliseconds since the Unix epoch.
     #[prost(uint64, tag = "5")]
     pub modified_ms: u64,
-    /// Rises with each change of this record, across the whole catalog.
+    /// The catalog's version at this record's last change.
     #[prost(uint64, tag = "6")]
     pub version: u64,
-    /// The groups of its partitions.
+    /// The group id of each partition.
     #[prost(uint64, repeated, tag = "7")]
     pub partitions: Vec<u64>,
     /// The growths of the last hour, oldest first.
@@ -256,20 +256,19 @@ pub struct ResourceRecord {
 /// A group's placement and owner.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct GroupRecord {
-    /// The group.
     #[prost(uint64, tag = "1")]
     pub group_id: u64,
     /// The wanted replicas. The first is the preferred leader.
     #[prost(uint64, repeated, tag = "2")]
     pub replicas: Vec<u64>,
-    /// The resource that it is a partition of. Its type decides the state machine.
+    /// The resource that owns the group. Its type decides the kind of state machine.
     #[prost(message, optional, tag = "3")]
     pub resource: Option<ResourceKey>,
     /// The nodes that may have a replica, sorted: the wanted ones, and former ones until the leader
     /// reports their removal.
     #[prost(uint64, repeated, tag = "4")]
     pub members: Vec<u64>,
-    /// The initial members. They never change.
+    /// The initial members. Only a recovery that starts the group empty changes them.
     #[prost(uint64, repeated, tag = "5")]
     pub founders: Vec<u64>,
     /// The nodes that ever joined or rejoined the group, sorted.
@@ -287,8 +286,8 @@ pub struct GroupRecord {
     /// The node whose replica began that epoch; 0 in epoch 0, and if a restore began it.
     #[prost(uint64, tag = "12")]
     pub survivor: u64,
-    /// While the group moves: how many members it has at least, whatever of the move is done. 0 if
-    /// that is not known, and once it has moved.
+    /// During a move, the fewest members that the group can have at any step. It is 0 if that is
+    /// unknown, and after the move.
     #[prost(uint32, tag = "13")]
     pub members_min: u32,
 }

@@ -1,14 +1,17 @@
-//! Commands that create resources, and change their attributes, partitions, permissions and tags.
+//! Catalog commands that create resources, or change their attributes, partitions, policy or tags.
+//!
+//! One set of commands serves every resource type. The API layer has already validated the values.
+//! Limits and reachable nodes travel in the command, so that every replica decides the same.
 
 use std::collections::BTreeMap;
 
 use super::records::ResourceKey;
 use super::streams::StreamRecord;
 
-/// Creates a resource. Replies `Resource` (new, or the existing one if it agrees) or a rejection.
+/// Creates a resource. Replies `Resource` or a rejection. If the resource exists with the `given`
+/// attributes, the reply has the existing record.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct CreateResource {
-    /// The resource.
     #[prost(message, optional, tag = "1")]
     pub key: Option<ResourceKey>,
     /// The attributes that the caller gave, in canonical form; compared with an existing
@@ -21,7 +24,7 @@ pub struct CreateResource {
     /// Tags of the new resource.
     #[prost(btree_map = "string, string", tag = "4")]
     pub tags: BTreeMap<String, String>,
-    /// How many partitions it starts with.
+    /// The initial number of partitions.
     #[prost(uint32, tag = "5")]
     pub partitions: u32,
     /// The wanted replicas of each partition; fewer are placed if there are fewer nodes.
@@ -31,7 +34,7 @@ pub struct CreateResource {
     /// Empty if unknown.
     #[prost(uint64, repeated, tag = "7")]
     pub candidates: Vec<u64>,
-    /// Streams: their first shards, instead of a number of partitions.
+    /// For a stream, the initial shards. They replace `partitions`.
     #[prost(message, optional, tag = "8")]
     pub stream: Option<StreamRecord>,
     /// The account's limits, by the number of their [`Quota`](super::Quota).
@@ -45,23 +48,21 @@ pub struct CreateResource {
 /// Changes attributes. Replies `Resource` or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct SetAttributes {
-    /// The resource.
     #[prost(message, optional, tag = "1")]
     pub key: Option<ResourceKey>,
     /// New values in canonical form; an empty value removes the attribute.
     #[prost(btree_map = "string, string", tag = "2")]
     pub changes: BTreeMap<String, String>,
-    /// The version of the record that the changes were checked against; 0 for any. It is rejected
-    /// if the record has another one by now.
+    /// The version of the record that the changes were checked against; 0 for any. The command is
+    /// rejected if the version has changed.
     #[prost(uint64, tag = "3")]
     pub version: u64,
 }
 
-/// Gives a resource more partitions, if it is one that may grow, unless it has another number than
-/// was seen. Replies `Resource` or a rejection.
+/// Adds partitions to a resource that may grow. It does nothing if the count is no longer `seen`.
+/// Replies `Resource` or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AddPartitions {
-    /// The resource.
     #[prost(message, optional, tag = "1")]
     pub key: Option<ResourceKey>,
     /// The partition count that the caller saw.
@@ -70,7 +71,7 @@ pub struct AddPartitions {
     /// The new partition count.
     #[prost(uint32, tag = "3")]
     pub wanted: u32,
-    /// How many replicas each new partition wants; fewer if there are fewer nodes.
+    /// The wanted replicas of each new partition; fewer are placed if there are fewer nodes.
     #[prost(uint32, tag = "4")]
     pub replicas: u32,
     /// As in [`CreateResource`].
@@ -112,27 +113,24 @@ pub struct RemovePermission {
     pub label: String,
 }
 
-/// Gives tags, or new values to tags that are there. Replies `Done` or a rejection.
+/// Adds tags, or overwrites their values. Replies `Done` or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct TagResource {
-    /// The resource.
     #[prost(message, optional, tag = "1")]
     pub key: Option<ResourceKey>,
     /// Tags by key.
     #[prost(btree_map = "string, string", tag = "2")]
     pub tags: BTreeMap<String, String>,
-    /// How many tags the resource may have then.
+    /// The limit on the resource's tags after the command.
     #[prost(uint32, tag = "3")]
     pub tags_max: u32,
 }
 
-/// Takes tags away. Replies `Done`, whether there were such tags or not, or a rejection.
+/// Removes tags, and ignores those that do not exist. Replies `Done` or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct UntagResource {
-    /// The resource.
     #[prost(message, optional, tag = "1")]
     pub key: Option<ResourceKey>,
-    /// The tags' keys.
     #[prost(string, repeated, tag = "2")]
     pub tag_keys: Vec<String>,
 }

@@ -1,8 +1,12 @@
-//! The restore of a backup into an empty cluster.
+//! The catalog command that restores a backup into an empty cluster.
+//!
+//! A restore goes through stages, so that no group runs before all data is loaded. The records may
+//! arrive in several commands. `catalog/restore.rs` applies them.
 
 use super::ResourceRecord;
 
-/// Takes a restore to a stage. Safe to retry. The subject of a rejection is a whole message.
+/// Moves a restore to a stage. It is safe to retry. A rejection's subject is a complete error
+/// message.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Restore {
     /// The stage to enter, or to stay in.
@@ -17,7 +21,7 @@ pub struct Restore {
     /// The epoch of these groups, which is above every epoch in the backup.
     #[prost(uint64, tag = "4")]
     pub epoch: u64,
-    /// The replicas that each of them wants.
+    /// The wanted replicas of each of these groups.
     #[prost(uint32, tag = "5")]
     pub replicas: u32,
     /// The old catalog's next group id.

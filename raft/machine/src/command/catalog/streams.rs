@@ -1,4 +1,9 @@
-//! The shards and consumers of a stream.
+//! The catalog's record of a Kinesis stream's shards and consumers, and the commands that change
+//! it.
+//!
+//! A node computes a split or a merge, and stores the new shards with [`SetStream`]. The parents
+//! are then *closing*, and the children *awaited*. Each parent's group stops taking records, which
+//! is reported with [`EndShard`]. A child opens once all its ancestors have closed (`lineage.rs`).
 
 use std::collections::BTreeMap;
 
@@ -9,8 +14,7 @@ use super::records::{ResourceKey, ResourceRecord};
 /// The shards and consumers of a stream.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct StreamRecord {
-    /// Its shards, in the order of their numbers. Closed ones stay as long as they may have
-    /// records.
+    /// The shards, by ascending number. Closed ones stay as long as they may have records.
     #[prost(message, repeated, tag = "1")]
     pub shards: Vec<ShardRecord>,
     /// Consumers with enhanced fan-out, in the order of their names.
@@ -36,10 +40,10 @@ impl StreamRecord {
 /// A shard as the catalog holds it.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct ShardRecord {
-    /// Its number within the stream: `shardId-000000000007` has 7.
+    /// The shard's number within the stream: `shardId-000000000007` has 7.
     #[prost(uint32, tag = "1")]
     pub number: u32,
-    /// Its group. 0 in a command that brings a new shard: the catalog makes the group.
+    /// The shard's group. A command passes 0 for a new shard, and the catalog creates the group.
     #[prost(uint64, tag = "2")]
     pub group: u64,
     /// The lowest hash key, 16 bytes, big-endian.
@@ -48,25 +52,24 @@ pub struct ShardRecord {
     /// The highest hash key.
     #[prost(bytes = "bytes", tag = "4")]
     pub last_hash_key: Bytes,
-    /// The numbers of the shards that it replaces: none, one that was split, or two that were
-    /// merged. The one with the lower hash keys comes first.
+    /// The numbers of the shards that this one replaces: none, one that was split, or two that were
+    /// merged. The parent with the lower hash keys comes first.
     #[prost(uint32, repeated, tag = "5")]
     pub parents: Vec<u32>,
-    /// When it was made, in seconds since the Unix epoch, and later than its parents in any case.
-    /// Its sequence numbers begin with that.
+    /// The creation time, in seconds since the Unix epoch. It is always later than the parents'.
+    /// The shard's sequence numbers begin with it.
     #[prost(uint64, tag = "6")]
     pub born_seconds: u64,
-    /// Whether it takes records.
     #[prost(enumeration = "ShardPhase", tag = "7")]
     pub phase: i32,
-    /// Once it is closed: how many records it ever had.
+    /// For a closed shard, the number of records that it ever had.
     #[prost(uint64, tag = "8")]
     pub records: u64,
-    /// Once it is closed: when, in milliseconds since the Unix epoch. If its children open later,
-    /// it becomes that time.
+    /// When the shard closed, in milliseconds since the Unix epoch. If its children open later,
+    /// this becomes that time.
     #[prost(uint64, tag = "9")]
     pub closed_ms: u64,
-    /// Once it is closed: when its last record arrived, in milliseconds since the Unix epoch. 0 if
+    /// For a closed shard, when its last record arrived, in milliseconds since the Unix epoch. 0 if
     /// it never had one.
     #[prost(uint64, tag = "10")]
     pub last_arrived_ms: u64,
@@ -76,43 +79,39 @@ pub struct ShardRecord {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
 #[repr(i32)]
 pub enum ShardPhase {
-    /// It takes records.
+    /// The shard accepts records.
     Open = 0,
-    /// Its parents still take records.
+    /// The shard waits for its ancestors to close.
     Awaited = 1,
-    /// It takes records until its group has closed.
+    /// The shard accepts records until its group has applied the command to close.
     Closing = 2,
-    /// It accepts no more records.
+    /// The shard accepts no more records.
     Closed = 3,
 }
 
 /// A consumer with enhanced fan-out.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct ConsumerRecord {
-    /// Its name.
     #[prost(string, tag = "1")]
     pub name: String,
-    /// When it was registered, in milliseconds since the Unix epoch.
+    /// When the consumer was registered, in milliseconds since the Unix epoch.
     #[prost(uint64, tag = "2")]
     pub created_ms: u64,
-    /// Tags.
     #[prost(btree_map = "string, string", tag = "3")]
     pub tags: BTreeMap<String, String>,
-    /// Its resource policy, or empty.
+    /// The consumer's resource policy, or empty.
     #[prost(string, tag = "4")]
     pub policy: String,
 }
 
-/// Replaces the shards and consumers of a stream. Shards without a group get one; groups of shards
-/// that are left out are deleted. Attributes change with them, in the same step. Replies
-/// `Resource` or a rejection.
+/// Replaces the shards and consumers of a stream, and changes its attributes in the same step. New
+/// shards get a group. The groups of removed shards are deleted. Replies `Resource` or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct SetStream {
     /// The stream.
     #[prost(message, optional, tag = "1")]
     pub key: Option<ResourceKey>,
-    /// The version of the record that this was made from. It is rejected if the record has another
-    /// one by now.
+    /// The version of the record that the caller read. The command is rejected if it has changed.
     #[prost(uint64, tag = "2")]
     pub version: u64,
     /// The new shards and consumers.
@@ -121,7 +120,7 @@ pub struct SetStream {
     /// New values of attributes; an empty value removes the attribute.
     #[prost(btree_map = "string, string", tag = "4")]
     pub changes: BTreeMap<String, String>,
-    /// How many replicas each new group wants; fewer if there are fewer nodes.
+    /// The wanted replicas of each new group; fewer are placed if there are fewer nodes.
     #[prost(uint32, tag = "5")]
     pub replicas: u32,
     /// As in [`CreateResource`](super::CreateResource).
@@ -139,7 +138,7 @@ pub struct SetStream {
 }
 
 impl SetStream {
-    /// The shortest command that gives `record` this content.
+    /// Builds a partial command, with only the shards that differ from `record`.
     pub fn new(record: &ResourceRecord, mut stream: Option<StreamRecord>) -> Self {
         let mut removed = Vec::new();
         if let (Some(before), Some(after)) = (&record.stream, &mut stream) {
@@ -157,7 +156,7 @@ impl SetStream {
         }
     }
 
-    /// The whole content that the command gives to `record`, if it changes that.
+    /// The complete shards and consumers after the command. `None` if it changes only attributes.
     pub(crate) fn content(&self, record: &ResourceRecord) -> Option<StreamRecord> {
         let mut stream = self.stream.clone()?;
         if self.is_partial {

@@ -1,4 +1,7 @@
-//! What an operation of the catalog applies to: a resource, or the cluster.
+//! Finds what a catalog operation applies to: one resource, or the cluster.
+//!
+//! The catalog validates names and checks limits once, before it dispatches an operation. These
+//! functions give that code the operation's resource, whatever the operation is.
 
 use bytes::Bytes;
 
@@ -18,7 +21,7 @@ impl CatalogCommand {
 }
 
 impl CatalogOp {
-    /// The resource that it targets; `None` for cluster operations and transactions.
+    /// The targeted resource; `None` for cluster operations and transactions.
     pub fn resource(&self) -> Option<&ResourceKey> {
         match self {
             CatalogOp::CreateResource(create) => create.key.as_ref(),
@@ -37,7 +40,7 @@ impl CatalogOp {
         }
     }
 
-    /// Whether it concerns nodes or groups rather than a resource.
+    /// Whether the operation concerns nodes or groups rather than a resource.
     pub(crate) fn is_of_cluster(&self) -> bool {
         match self {
             CatalogOp::RegisterNode(_)

@@ -1,4 +1,7 @@
-//! The command that changes several IAM records at once.
+//! The catalog command that changes several IAM records atomically.
+//!
+//! It uses optimistic concurrency control. A node computes the writes from its own replica, and
+//! lists what it read. The catalog rejects the command if any of those reads is out of date.
 
 use std::fmt;
 
@@ -22,7 +25,7 @@ pub struct Transaction {
     /// creation times are used.
     #[prost(message, repeated, tag = "4")]
     pub puts: Vec<ResourceRecord>,
-    /// The caller's result. The catalog only remembers it, so that a retry gets the same one.
+    /// The caller's result. The catalog only caches it, so that a retry gets the same one.
     #[prost(message, optional, tag = "5")]
     pub result: Option<ResourceRecord>,
 }
@@ -30,10 +33,9 @@ pub struct Transaction {
 /// A record as a transaction saw it.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct RecordRead {
-    /// The record.
     #[prost(message, optional, tag = "1")]
     pub key: Option<ResourceKey>,
-    /// Its version, or 0 if it did not exist.
+    /// The record's version, or 0 if the record did not exist.
     #[prost(uint64, tag = "2")]
     pub version: u64,
 }
@@ -47,13 +49,13 @@ pub struct RangeRead {
     /// The most records that the range may have.
     #[prost(uint64, optional, tag = "2")]
     pub count_max: Option<u64>,
-    /// The highest version that a record in it may have.
+    /// The highest version that a record in the range may have.
     #[prost(uint64, optional, tag = "3")]
     pub version_max: Option<u64>,
 }
 
 impl Transaction {
-    /// The keys that it writes or deletes. A record without a key gives `None`.
+    /// The keys that the transaction writes or deletes. A record without a key yields `None`.
     pub(crate) fn written(&self) -> impl Iterator<Item = Option<&ResourceKey>> {
         let puts = self.puts.iter().map(|record| record.key.as_ref());
         self.deletes.iter().map(Some).chain(puts)

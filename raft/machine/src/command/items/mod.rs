@@ -1,8 +1,11 @@
-//! Commands and replies of an item store: many small values by key, such as a platform
-//! application's devices.
+//! Commands and replies of an item store: a replicated map from 16-byte keys to small values.
+//!
+//! DynamoDB tables, push endpoints and alarms are all stored as items. Their logic runs on the
+//! nodes, which read items and then write them conditionally.
 //!
 //! A write names the version that it replaces, so a retry finds the first attempt's result. Only
-//! [`WriteItems`] is also cached, because its caller would start over after a conflict.
+//! the reply to [`WriteItems`] is also cached, because its caller would start over after a
+//! conflict.
 
 use bytes::Bytes;
 use prost::Message as _;
@@ -21,13 +24,12 @@ pub const WORK_PREFIX: &[u8; 4] = b"work";
 /// One command to a group of items.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct ItemsCommand {
-    /// The operation.
     #[prost(oneof = "ItemsOp", tags = "2, 3, 4, 5, 6, 7, 8, 40")]
     pub op: Option<ItemsOp>,
 }
 
 impl ItemsCommand {
-    /// A command as it is proposed.
+    /// Encodes an operation as a command.
     pub fn encoded(op: ItemsOp) -> Bytes {
         ItemsCommand { op: Some(op) }.encode_to_vec().into()
     }
@@ -42,10 +44,10 @@ pub enum ItemsOp {
     /// Removes an item.
     #[prost(message, tag = "3")]
     Remove(RemoveItem),
-    /// Reads items.
+    /// Reads one item, or items in the order of their creation.
     #[prost(message, tag = "4")]
     Read(ReadItems),
-    /// Writes several items, all of them or none.
+    /// Writes several items atomically.
     #[prost(message, tag = "5")]
     Write(WriteItems),
     /// Reads items in the order of their keys.
@@ -62,13 +64,13 @@ pub enum ItemsOp {
     SetLevel(SetLevel),
 }
 
-/// An item.
+/// A value in an item store, with its key and version.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Item {
     /// The key, 16 bytes.
     #[prost(bytes = "bytes", tag = "1")]
     pub key: Bytes,
-    /// Another way to find it, 16 bytes, or empty. No two items share an alias.
+    /// A second key of 16 bytes, or empty. No two items share an alias.
     #[prost(bytes = "bytes", tag = "2")]
     pub alias: Bytes,
     /// The value, which is opaque to the machine.
@@ -85,24 +87,23 @@ pub struct Item {
 /// Writes an item. Replies [`ItemsAnswer::Written`] or [`ItemsAnswer::Conflict`].
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct PutItem {
-    /// Its key, 16 bytes.
+    /// The key, 16 bytes.
     #[prost(bytes = "bytes", tag = "1")]
     pub key: Bytes,
-    /// Its alias, 16 bytes, or empty.
+    /// The alias, 16 bytes, or empty.
     #[prost(bytes = "bytes", tag = "2")]
     pub alias: Bytes,
-    /// Its value.
     #[prost(bytes = "bytes", tag = "3")]
     pub value: Bytes,
-    /// The version that it replaces; 0 if there must be no such item.
+    /// The version to replace; 0 if the item must not exist.
     #[prost(uint64, tag = "4")]
     pub version: u64,
 }
 
-/// Removes an item. Replies [`ItemsAnswer::Done`], whether there was one or not.
+/// Removes an item. Replies [`ItemsAnswer::Done`], even if it did not exist.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct RemoveItem {
-    /// Its key, 16 bytes.
+    /// The key, 16 bytes.
     #[prost(bytes = "bytes", tag = "1")]
     pub key: Bytes,
 }
@@ -111,10 +112,10 @@ pub struct RemoveItem {
 /// none. Replies as the cause does, or [`ItemsAnswer::Full`] if the outbox has no room.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Announce {
-    /// What the outbox gets.
+    /// The event to add to the outbox.
     #[prost(message, required, tag = "1")]
     pub event: ItemEvent,
-    /// Why it gets it.
+    /// The change that the event reports.
     #[prost(oneof = "EventCause", tags = "2, 3, 4")]
     pub cause: Option<EventCause>,
 }
@@ -136,10 +137,10 @@ pub enum EventCause {
 /// A message that waits in the outbox for the group's leader. It is opaque to the machine.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct ItemEvent {
-    /// It tells the leader where to send the event.
+    /// Selects where the leader sends the event.
     #[prost(uint32, tag = "1")]
     pub kind: u32,
-    /// It has about a kilobyte at most.
+    /// The content, of about a kilobyte at most.
     #[prost(bytes = "bytes", tag = "2")]
     pub body: Bytes,
 }
@@ -150,7 +151,7 @@ pub struct ReadItems {
     /// The key of one item; empty for all.
     #[prost(bytes = "bytes", tag = "1")]
     pub key: Bytes,
-    /// Only those with a greater number.
+    /// Only items with a greater number are read.
     #[prost(uint64, tag = "2")]
     pub after: u64,
     /// The limit on items.
@@ -176,7 +177,6 @@ pub struct ListItems {
 /// The reply to a command.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct ItemsReply {
-    /// The answer.
     #[prost(oneof = "ItemsAnswer", tags = "1, 2, 3, 4, 5, 6")]
     pub answer: Option<ItemsAnswer>,
 }
@@ -196,10 +196,10 @@ pub enum ItemsAnswer {
     /// Items, in the order of their numbers.
     #[prost(message, tag = "4")]
     Found(Found),
-    /// Nothing was written, as there is no room for it.
+    /// Nothing was written, because a limit was reached.
     #[prost(message, tag = "5")]
     Full(Full),
-    /// Nothing was written, because the invocation was done with other parameters.
+    /// Nothing was written, because the idempotency key was already used with other parameters.
     #[prost(message, tag = "6")]
     Mismatch(Done),
 }
@@ -220,16 +220,16 @@ pub struct Conflict {
 /// Items that were read.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Found {
-    /// In the order of their numbers, or of their keys.
+    /// Sorted by number for [`ReadItems`], and by key for [`ListItems`].
     #[prost(message, repeated, tag = "1")]
     pub items: Vec<Item>,
-    /// Whether there are more, if [`ListItems`] asked.
+    /// Whether the range has more items, for [`ListItems`].
     #[prost(bool, tag = "2")]
     pub more: bool,
     /// The number of items in the group, for [`ListItems`].
     #[prost(uint64, tag = "3")]
     pub count: u64,
-    /// The bytes of all their values, for [`ListItems`].
+    /// The bytes of all values in the group, for [`ListItems`].
     #[prost(uint64, tag = "4")]
     pub bytes: u64,
 }
@@ -247,12 +247,12 @@ pub struct WriteItems {
     /// The limit on the bytes of all values. It only rejects writes that add bytes.
     #[prost(uint64, tag = "3")]
     pub bytes_max: u64,
-    /// 16 bytes of its own. A repetition of a write that was done replies `Done`,
-    /// whatever became of the items since.
+    /// The idempotency key, 16 bytes. A retry of a successful write replies `Done`, even if the
+    /// items have changed since.
     #[prost(bytes = "bytes", tag = "4")]
     pub invocation: Bytes,
-    /// A digest of the call's parameters. A write replies `Mismatch` if its
-    /// invocation was done with another digest.
+    /// A digest of the call's parameters. The reply is `Mismatch` if the idempotency key was
+    /// already used with another digest.
     #[prost(fixed64, tag = "5")]
     pub parameters: u64,
 }
@@ -260,16 +260,16 @@ pub struct WriteItems {
 /// The write of one item.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct ItemWrite {
-    /// Its key, 16 bytes.
+    /// The key, 16 bytes.
     #[prost(bytes = "bytes", tag = "1")]
     pub key: Bytes,
-    /// The version that it must have; 0 if there must be no such item.
+    /// The version that the item must have; 0 if it must not exist.
     #[prost(uint64, tag = "2")]
     pub version: u64,
-    /// Whether only its version is checked, and nothing is written.
+    /// Whether the version is only checked, and nothing is written.
     #[prost(bool, tag = "3")]
     pub stays: bool,
-    /// Its new value; none to remove it.
+    /// The new value; `None` removes the item.
     #[prost(bytes = "bytes", optional, tag = "4")]
     pub value: Option<Bytes>,
 }

@@ -1,4 +1,7 @@
-//! The values that nodes store in items. They are opaque to the machine.
+//! The values that SNS and DynamoDB store in items: push endpoints, phone numbers and table items.
+//!
+//! The item store treats them as opaque bytes, and only nodes decode them. They are defined among
+//! the commands because they are on disk too, so their tags must stay as stable.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +19,7 @@ pub struct Device {
     /// The owner's custom data.
     #[prost(string, tag = "2")]
     pub user_data: String,
-    /// Whether it gets messages.
+    /// Whether the endpoint gets messages.
     #[prost(bool, tag = "3")]
     pub enabled: bool,
     /// The attributes that only Baidu's endpoints have, by name.
@@ -27,12 +30,11 @@ pub struct Device {
 /// An item of an SMS account. Keys are digests of a phone number or a keyword.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct TextItem {
-    /// The contents.
     #[prost(oneof = "TextItemKind", tags = "1, 2")]
     pub kind: Option<TextItemKind>,
 }
 
-/// The kinds of such items.
+/// The kinds of items of an SMS account.
 #[derive(Clone, PartialEq, Eq, prost::Oneof)]
 pub enum TextItemKind {
     /// A phone number.
@@ -43,22 +45,22 @@ pub enum TextItemKind {
     Spend(Spend),
 }
 
-/// A phone number.
+/// A phone number's opt-out and sandbox status.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Phone {
     /// The number, such as `+15551234567`.
     #[prost(string, tag = "1")]
     pub number: String,
-    /// Whether its owner wants no more messages.
+    /// Whether the number's owner has opted out of messages.
     #[prost(bool, tag = "2")]
     pub opted_out: bool,
-    /// Whether it belongs to the sandbox.
+    /// Whether the number is in the SMS sandbox.
     #[prost(bool, tag = "3")]
     pub sandboxed: bool,
-    /// Whether its owner has sent back the password.
+    /// Whether the number's owner has sent back the password.
     #[prost(bool, tag = "4")]
     pub verified: bool,
-    /// The password that verifies it; empty once that has happened.
+    /// The one-time password; empty once the number is verified.
     #[prost(string, tag = "5")]
     pub password: String,
     /// When the password was sent.
@@ -80,13 +82,13 @@ pub struct Spend {
 /// The value stored for a table's item. Its key is a digest of the primary key.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct TableItem {
-    /// The item's attributes, as AWS JSON has them; nothing if there is no item yet.
+    /// The item's attributes in AWS's JSON; empty if the item does not exist yet.
     #[prost(bytes = "bytes", tag = "1")]
     pub attributes: Bytes,
-    /// The idempotency key of the call that wrote it.
+    /// The idempotency key of the call that wrote the item.
     #[prost(bytes = "bytes", tag = "2")]
     pub writer: Bytes,
-    /// The attributes that this call answered, or nothing.
+    /// The attributes that this call returned, or empty.
     #[prost(bytes = "bytes", tag = "3")]
     pub answer: Bytes,
     /// The write that applies if a multi-table transaction commits.
@@ -120,7 +122,7 @@ pub struct PendingWrite {
 /// The outcome of a transaction.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Decision {
-    /// Whether it committed. If not, it never will.
+    /// Whether the transaction committed. If not, it never will.
     #[prost(bool, tag = "1")]
     pub committed: bool,
     /// When that was decided, in seconds since the Unix epoch.

@@ -1,4 +1,8 @@
-//! Commands and replies of a queue partition.
+//! The commands and replies of a queue partition, which is one Raft group of an SQS queue.
+//!
+//! A node turns each API call into one of these commands, and `crate::queue` applies it. Even a
+//! receive is a command, because it hides messages from other consumers. This file lists every
+//! operation and outcome. The submodules have the parameters, grouped by who sends the command.
 
 use bytes::Bytes;
 
@@ -25,11 +29,10 @@ pub use super::set_level::SetLevel;
 /// One command to a queue partition.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct QueueCommand {
-    /// The idempotency key of the API call, 16 bytes, or empty for none. A command whose key is in
-    /// the machine's window answers what the first one answered and changes nothing.
+    /// The API call's idempotency key: 16 bytes, or empty for none. A command whose key is in the
+    /// reply cache gets the cached reply, and changes nothing (`base/idempotency.rs`).
     #[prost(bytes = "bytes", tag = "1")]
     pub invocation: Bytes,
-    /// The operation.
     #[prost(oneof = "QueueOp", tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 15, 16, 17, 18, 40, 50")]
     pub op: Option<QueueOp>,
 }
@@ -59,7 +62,7 @@ pub enum QueueOp {
     /// Accepts messages from another partition.
     #[prost(message, tag = "8")]
     Accept(Accept),
-    /// Empties the outbox: the messages have arrived, or cannot.
+    /// Removes outbox entries whose messages have arrived, or never can.
     #[prost(message, tag = "9")]
     Acknowledge(Acknowledge),
     /// Sends messages to another partition for a move task.
@@ -84,8 +87,8 @@ pub enum QueueOp {
     /// higher.
     #[prost(message, tag = "40")]
     SetLevel(SetLevel),
-    /// Drops messages that are past their retention, as every command does first. For a queue that
-    /// gets no other command.
+    /// Drops messages that are past their retention. Every batch does that first, so only an idle
+    /// queue needs this.
     #[prost(message, tag = "50")]
     Expire(Expire),
 }
@@ -93,7 +96,6 @@ pub enum QueueOp {
 /// The reply to a command.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct QueueReply {
-    /// The answer.
     #[prost(oneof = "QueueAnswer", tags = "1, 2, 3, 4, 5, 6, 7")]
     pub answer: Option<QueueAnswer>,
 }
@@ -101,10 +103,10 @@ pub struct QueueReply {
 /// The kinds of answers.
 #[derive(Clone, PartialEq, prost::Oneof)]
 pub enum QueueAnswer {
-    /// To [`Send`].
+    /// The reply to [`Send`].
     #[prost(message, tag = "1")]
     Sent(Sent),
-    /// To [`Receive`].
+    /// The reply to [`Receive`].
     #[prost(message, tag = "2")]
     Received(Received),
     /// The reply to all other commands.
@@ -113,13 +115,13 @@ pub enum QueueAnswer {
     /// The whole command was rejected: one of [`Outcome`], as a number.
     #[prost(enumeration = "Outcome", tag = "4")]
     Rejected(i32),
-    /// To [`Claim`].
+    /// The reply to [`Claim`].
     #[prost(message, tag = "5")]
     Claimed(Claimed),
-    /// To [`Describe`].
+    /// The reply to [`Describe`].
     #[prost(message, tag = "6")]
     Described(Described),
-    /// To [`Select`].
+    /// The reply to [`Select`].
     #[prost(message, tag = "7")]
     Selected(Selected),
 }
@@ -138,9 +140,9 @@ pub struct Outcomes {
 pub enum Outcome {
     /// Never sent by this version.
     Unspecified = 0,
-    /// Done, or already done before.
+    /// The operation succeeded, now or earlier.
     Done = 1,
-    /// FIFO: the receipt's visibility timeout has passed, or the message was handed out again.
+    /// FIFO: the receipt's visibility timeout has passed, or the message was delivered again.
     ReceiptExpired = 2,
     /// The message is no longer there.
     NoSuchMessage = 3,
@@ -161,8 +163,8 @@ pub enum Outcome {
     QueueGrew = 10,
 }
 
-/// Drops messages past their retention, a bounded number of them. Proposed by the group's leader
-/// while there are any. Replies [`Outcomes`] with no outcome.
+/// Drops a bounded number of messages that are past their retention. The leader proposes this while
+/// there are any. Replies [`Outcomes`] with no outcome.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Expire {}
 
@@ -175,12 +177,11 @@ pub struct Purge {
     pub forced: bool,
 }
 
-/// The settings that the machine itself needs. Replies [`Outcomes`] with no
+/// Copies the settings that the machine needs from the catalog. Replies [`Outcomes`] with no
 /// outcome.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Configure {
-    /// The version of the queue's record in the catalog. An older one than the machine's is
-    /// ignored.
+    /// The version of the queue's record in the catalog. The machine ignores outdated settings.
     #[prost(uint64, tag = "1")]
     pub version: u64,
     /// Whether the queue is FIFO. Never changes.
@@ -193,10 +194,10 @@ pub struct Configure {
     /// (`DeduplicationScope=messageGroup`).
     #[prost(bool, tag = "4")]
     pub deduplicate_by_group: bool,
-    /// FIFO: the delay of all messages, those that are there already included.
+    /// FIFO: the delay of all messages, including those already in the queue.
     #[prost(uint64, optional, tag = "5")]
     pub delay_ms: Option<u64>,
-    /// How many partitions the queue has, for receives that wait.
+    /// The queue's partition count, for long polling.
     #[prost(uint32, tag = "6")]
     pub partitions: u32,
 }

@@ -1,4 +1,9 @@
-//! Commands that move messages between partitions.
+//! Commands that move messages into and out of a queue partition, each exactly once.
+//!
+//! Dead letters, redrives and a topic's deliveries all cross from one Raft group to another. A
+//! leaving message waits in its group's outbox under a rising number. The leader proposes
+//! [`Accept`] at the target, which ignores numbers that it has seen, and then [`Acknowledge`] at
+//! the source.
 
 use bytes::Bytes;
 use raft_types::GroupId;
@@ -7,10 +12,10 @@ use raft_types::GroupId;
 /// number is a duplicate. Replies [`Outcomes`](super::Outcomes) with one outcome.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Accept {
-    /// The group of the partition that they leave.
+    /// The sending group, or a subscription ([`origin_of_subscription`]).
     #[prost(uint64, tag = "1")]
     pub origin: u64,
-    /// The messages, by their number.
+    /// The messages, by ascending number.
     #[prost(message, repeated, tag = "2")]
     pub messages: Vec<Incoming>,
     /// From a topic: the number of directly preceding subscriptions that have ended.
@@ -22,22 +27,21 @@ pub struct Accept {
 /// its send time.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Incoming {
-    /// Its number in the outbox.
+    /// The message's number in the sender's outbox.
     #[prost(uint64, tag = "1")]
     pub number: u64,
     /// Message id, 16 bytes.
     #[prost(bytes = "bytes", tag = "2")]
     pub message_id: Bytes,
-    /// The body.
     #[prost(bytes = "bytes", tag = "3")]
     pub body: Bytes,
     /// An encoded [`Attributes`](super::Attributes).
     #[prost(bytes = "bytes", tag = "4")]
     pub attributes: Bytes,
-    /// When it was sent.
+    /// When the message was first sent.
     #[prost(uint64, tag = "5")]
     pub sent_ms: u64,
-    /// When it was first received; 0 if that shall be forgotten.
+    /// When the message was first received; 0 resets that time.
     #[prost(uint64, tag = "6")]
     pub first_received_ms: u64,
     /// Message group, or empty.
@@ -46,23 +50,23 @@ pub struct Incoming {
     /// Deduplication id, or empty.
     #[prost(string, tag = "8")]
     pub deduplication_id: String,
-    /// It becomes a new message, with an id and a time of its own.
+    /// Whether this becomes a new message, with a new id and send time.
     #[prost(bool, tag = "9")]
     pub made_new: bool,
-    /// It was published to a topic. It is treated as if it had been sent to the queue: it is made
-    /// new, and dropped if its deduplication id was seen.
+    /// Whether a topic published the message. It is then treated as a send: it becomes a new
+    /// message, or is dropped if its deduplication id is known.
     #[prost(bool, tag = "10")]
     pub published: bool,
-    /// Delay before it becomes visible.
+    /// The delay before the message becomes visible.
     #[prost(uint64, tag = "11")]
     pub delay_ms: u64,
 }
 
 impl Accept {
-    /// The origins of the same subscription, each with the number of those directly before it that
-    /// have ended. None if these are not known, or if it comes from no subscription.
+    /// Yields both origins of the subscription, each with the count of directly preceding ones that
+    /// have ended. Yields nothing if that count is 0, or the sender is not a subscription.
     pub(crate) fn ended_origins(&self) -> impl Iterator<Item = (u64, u64)> + use<> {
-        // Before the first subscription there are those of another topic.
+        // The origins before a topic's first subscription belong to another topic.
         let count_max = (self.origin % (1 << SUBSCRIPTION_BITS)).saturating_sub(1);
         let count = self.ended_before.min(count_max);
         let is_known = self.origin & OF_SUBSCRIPTION != 0 && count > 0;
@@ -87,9 +91,9 @@ pub fn origin_of_subscription(topic: GroupId, subscription: u64, dead_letters: b
     OF_SUBSCRIPTION | dead_letters | topic.0 << SUBSCRIPTION_BITS | subscription
 }
 
-/// Has messages leave on behalf of a move task. A task moves what was there when its first command
-/// came; of the messages named here, those leave that a receive could have taken, in their order.
-/// Replies [`Outcomes`](super::Outcomes) with one outcome.
+/// Puts messages into the outbox for a move task. A task covers the messages that existed at its
+/// first command. Of those listed here, only the ones that a receive could take are moved, in
+/// order. Replies [`Outcomes`](super::Outcomes) with one outcome.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Move {
     /// The number of the task. A command of an older task than the latest one does nothing.
@@ -106,10 +110,10 @@ pub struct Move {
 /// One message to move.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Moved {
-    /// Its sequence within the partition.
+    /// The message's sequence within the partition.
     #[prost(uint64, tag = "1")]
     pub sequence: u64,
-    /// The partition that it is to go to.
+    /// The group of the destination partition.
     #[prost(uint64, tag = "2")]
     pub target: u64,
 }
@@ -118,13 +122,14 @@ pub struct Moved {
 /// [`Outcomes`](super::Outcomes) with one outcome.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Acknowledge {
-    /// The partition that the messages were to go to.
+    /// The group of the destination partition.
     #[prost(uint64, tag = "1")]
     pub target: u64,
     /// The number of the last entry to remove.
     #[prost(uint64, tag = "2")]
     pub up_to: u64,
-    /// The target does not exist any more: the messages come back to their place in the order.
+    /// Whether the target no longer exists. The messages then return to their positions in the
+    /// queue.
     #[prost(bool, tag = "3")]
     pub returned: bool,
 }

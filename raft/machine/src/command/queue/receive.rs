@@ -1,4 +1,8 @@
-//! Commands of consumers: Receive, Delete and ChangeVisibility.
+//! The commands of a queue's consumers: receiving, deleting, and changing visibility timeouts.
+//!
+//! A receive hides messages for a while, so it changes the state and goes through the log. Each
+//! delivery has a [`Receipt`], which the node turns into SQS's receipt handle. Later commands name
+//! the message by that receipt.
 
 use bytes::Bytes;
 
@@ -9,18 +13,18 @@ pub struct Receive {
     /// for a message.
     #[prost(uint32, tag = "1")]
     pub max: u32,
-    /// For how long they are invisible to others; 0 leaves them visible.
+    /// How long the messages are invisible to others; 0 leaves them visible.
     #[prost(uint64, tag = "2")]
     pub visibility_ms: u64,
     /// A message with this many receives goes to the dead-letter queue instead; 0 for never.
     #[prost(uint32, tag = "3")]
     pub receives_max: u32,
-    /// The dead-letter queue's partitions, of which the message group chooses
-    /// ([`crate::queue::share`]); one, if the group is of no importance. Without one,
-    /// nothing leaves. (Unpacked, one is encoded as it was when there could be only one.)
+    /// The dead-letter queue's partitions. The message group selects one ([`crate::queue::share`]).
+    /// If the list is empty, no message leaves. It is not packed, so that one element is encoded
+    /// like a single number.
     #[prost(uint64, repeated, packed = "false", tag = "4")]
     pub dead_letters: Vec<u64>,
-    /// FIFO: the id under which the consumer repeats this receive if it must; empty for none.
+    /// FIFO: SQS's `ReceiveRequestAttemptId`, which identifies retries of this receive; or empty.
     #[prost(string, tag = "5")]
     pub attempt: String,
     /// Return only what this invocation or attempt got before.
@@ -29,7 +33,7 @@ pub struct Receive {
     /// The partition count that the caller knows, for long polling.
     #[prost(uint32, tag = "7")]
     pub partitions: u32,
-    /// Message groups of a standard queue that nothing is taken from now.
+    /// The message groups of a standard queue that this receive must skip.
     #[prost(string, repeated, tag = "8")]
     pub passed_over: Vec<String>,
 }
@@ -37,7 +41,6 @@ pub struct Receive {
 /// The reply to [`Receive`]: the messages in order, if any were visible.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Received {
-    /// The messages.
     #[prost(message, repeated, tag = "1")]
     pub messages: Vec<Delivered>,
 }
@@ -51,19 +54,18 @@ pub struct Delivered {
     /// Message id, 16 bytes.
     #[prost(bytes = "bytes", tag = "2")]
     pub message_id: Bytes,
-    /// The body.
     #[prost(bytes = "bytes", tag = "3")]
     pub body: Bytes,
-    /// As sent.
+    /// The encoded attributes, as they were sent.
     #[prost(bytes = "bytes", tag = "4")]
     pub attributes: Bytes,
-    /// When it was sent.
+    /// When the message was sent.
     #[prost(uint64, tag = "5")]
     pub sent_ms: u64,
-    /// When it was first received.
+    /// When the message was first received.
     #[prost(uint64, tag = "6")]
     pub first_received_ms: u64,
-    /// How often it was received, this time included.
+    /// The number of receives, including this one.
     #[prost(uint32, tag = "7")]
     pub receive_count: u32,
     /// Message group, or empty.
@@ -80,7 +82,7 @@ pub struct Receipt {
     /// The message's sequence within the partition.
     #[prost(uint64, tag = "1")]
     pub sequence: u64,
-    /// The number of the delivery: the message's receive count when it was handed out.
+    /// The message's receive count at this delivery.
     #[prost(uint32, tag = "2")]
     pub delivery: u32,
 }
@@ -88,7 +90,6 @@ pub struct Receipt {
 /// Removes messages. Replies [`Outcomes`](super::Outcomes), one for each receipt.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Delete {
-    /// The receipts.
     #[prost(message, repeated, tag = "1")]
     pub receipts: Vec<Receipt>,
 }
@@ -96,7 +97,6 @@ pub struct Delete {
 /// Changes visibility timeouts. Replies [`Outcomes`](super::Outcomes), one for each entry.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct ChangeVisibility {
-    /// The changes.
     #[prost(message, repeated, tag = "1")]
     pub entries: Vec<VisibilityEntry>,
 }
@@ -119,10 +119,9 @@ pub struct UndoReceive {
 /// One change of visibility.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct VisibilityEntry {
-    /// The delivery.
     #[prost(message, optional, tag = "1")]
     pub receipt: Option<Receipt>,
-    /// Invisible for this long from now; 0 makes the message visible at once.
+    /// The new timeout, counted from now; 0 makes the message visible at once.
     #[prost(uint64, tag = "2")]
     pub visibility_ms: u64,
 }

@@ -1,11 +1,15 @@
-//! Commands of operators, who select messages by their sequences instead of receiving them.
+//! The commands with which an operator redrives, deletes or releases chosen messages of a queue.
+//!
+//! SQS can act only on messages that a consumer has received. These commands name messages by their
+//! sequences instead, so they need no receipt. [`Describe`] finds where each message came from, and
+//! [`Select`] acts on it.
 
 use bytes::Bytes;
 
-/// Reads what decides where messages can go. Changes nothing. Replies [`Described`].
+/// Reads the fields that decide where messages can be redriven. Changes nothing. Replies
+/// [`Described`].
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Describe {
-    /// The messages.
     #[prost(uint64, repeated, tag = "1")]
     pub sequences: Vec<u64>,
 }
@@ -21,7 +25,6 @@ pub struct Described {
 /// A message without its content.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Description {
-    /// Its sequence.
     #[prost(uint64, tag = "1")]
     pub sequence: u64,
     /// Message group, or empty.
@@ -30,7 +33,7 @@ pub struct Description {
     /// See [`Attributes::source`](super::Attributes::source).
     #[prost(string, tag = "3")]
     pub source: String,
-    /// The size of its message attributes, as SQS counts it.
+    /// The size of the message attributes, as SQS counts it.
     #[prost(uint64, tag = "4")]
     pub attribute_bytes: u64,
 }
@@ -54,26 +57,25 @@ pub struct Select {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
 #[repr(i32)]
 pub enum Action {
-    /// They move to other partitions, through the outbox.
+    /// The messages move to other partitions, through the outbox.
     Redrive = 0,
-    /// They are removed, even if they are in flight.
+    /// The messages are removed, even if they are in flight.
     Delete = 1,
-    /// Their visibility timeouts end. On a FIFO queue, so do all others of their groups.
+    /// The visibility timeouts end. On a FIFO queue, so do all others in the same message groups.
     Release = 2,
-    /// They are removed even from the outbox, because their payloads are lost.
+    /// The messages are removed even from the outbox, because their payloads are lost.
     Discard = 3,
 }
 
 /// One selected message.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct SelectEntry {
-    /// Its sequence.
     #[prost(uint64, tag = "1")]
     pub sequence: u64,
-    /// The partition that a redrive moves it to.
+    /// For a redrive, the group of the destination partition.
     #[prost(uint64, optional, tag = "2")]
     pub target: Option<u64>,
-    /// What a redrive replaces.
+    /// For a redrive, a new body.
     #[prost(message, optional, tag = "3")]
     pub edit: Option<Edit>,
 }
@@ -103,10 +105,10 @@ pub struct SelectedEntry {
     /// Whether the action was taken.
     #[prost(enumeration = "SelectOutcome", tag = "1")]
     pub outcome: i32,
-    /// The partition that it moves to.
+    /// The group of the destination partition.
     #[prost(uint64, optional, tag = "2")]
     pub target: Option<u64>,
-    /// Its id there, 16 bytes. Empty unless it moves.
+    /// The message's id at the destination, 16 bytes. Empty unless the message moves.
     #[prost(bytes = "bytes", tag = "3")]
     pub message_id: Bytes,
 }

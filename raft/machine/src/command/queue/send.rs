@@ -1,18 +1,21 @@
-//! Commands of producers: Send, Fence, and Claim, which deduplicates across partitions.
+//! The commands of a queue's producers, and the stored form of a message's attributes.
+//!
+//! [`Send`] adds messages to one partition. Two more commands keep a send from taking effect twice
+//! across partitions. [`Fence`] handles a retry after the queue has gained partitions. [`Claim`]
+//! decides which partition may use a FIFO deduplication id.
 
 use bytes::Bytes;
 
 /// Adds messages, in order. Replies [`Sent`], an entry for each.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Send {
-    /// The messages.
     #[prost(message, repeated, tag = "1")]
     pub entries: Vec<SendEntry>,
 }
 
-/// Settles a send with the same invocation, which mapped to this partition before the queue grew.
-/// Replies [`Sent`] if it took effect. Otherwise it never will: this command and the late send both
-/// get `Rejected(Fenced)`.
+/// Resolves an earlier attempt with the same idempotency key, which mapped to this partition before
+/// the queue grew. Replies [`Sent`] if that send took effect. Otherwise it never will: this command
+/// and the late send both get `Rejected(Fenced)`.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Fence {}
 
@@ -26,7 +29,7 @@ pub struct SendEntry {
     /// are none. The machine does not look inside.
     #[prost(bytes = "bytes", tag = "2")]
     pub attributes: Bytes,
-    /// Delay before it becomes visible; the queue's own delay is already taken into account.
+    /// The delay before the message is visible. It already includes the queue's default.
     #[prost(uint64, tag = "3")]
     pub delay_ms: u64,
     /// Message group; empty for none. Always present on FIFO queues; on standard queues it is the
@@ -50,13 +53,13 @@ pub struct Attributes {
     /// The sender's identity (`SenderId`).
     #[prost(string, tag = "3")]
     pub sender_id: String,
-    /// The ARN of the queue that it left as a dead letter (`DeadLetterQueueSourceArn`), or empty.
+    /// For a dead letter, the ARN of its source queue (`DeadLetterQueueSourceArn`); else empty.
     #[prost(string, tag = "4")]
     pub dead_letter_source: String,
-    /// How often it was received in queues that it has left.
+    /// The number of receives in the message's previous queues.
     #[prost(uint32, tag = "5")]
     pub received_before: u32,
-    /// How it became a dead letter. AWS's clients never see this.
+    /// How the message became a dead letter. AWS's clients never see this.
     #[prost(message, optional, boxed, tag = "6")]
     pub origin: Option<Box<Origin>>,
 }
@@ -74,16 +77,16 @@ impl Attributes {
 /// How a message became a dead letter.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Origin {
-    /// The ARN of its subscription or function. Empty if it left a queue.
+    /// The ARN of the subscription or function. Empty if the message came from a queue.
     #[prost(string, tag = "1")]
     pub source: String,
-    /// When it was sent to the dead-letter queue.
+    /// When the message was sent to the dead-letter queue.
     #[prost(uint64, tag = "2")]
     pub time_ms: u64,
-    /// Its receives or delivery attempts at the source.
+    /// The number of receives or delivery attempts at the source.
     #[prost(uint32, tag = "3")]
     pub attempts: u32,
-    /// A short fixed phrase. Empty if it left a queue, where there is only one cause.
+    /// A short fixed phrase. Empty if the message came from a queue, which has only one cause.
     #[prost(string, tag = "4")]
     pub cause: String,
 }
@@ -91,7 +94,6 @@ pub struct Origin {
 /// One message attribute.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct MessageAttribute {
-    /// Its name.
     #[prost(string, tag = "1")]
     pub name: String,
     /// The full data type, such as `Number.int`.
@@ -105,12 +107,11 @@ pub struct MessageAttribute {
 /// The reply to [`Send`]: one entry per message, in order.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Sent {
-    /// The messages.
     #[prost(message, repeated, tag = "1")]
     pub entries: Vec<SentEntry>,
 }
 
-/// A message that was added, or the one that it repeats (same deduplication id).
+/// The added message or, for a duplicate, the original with the same deduplication id.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct SentEntry {
     /// Message id, 16 bytes.
@@ -132,7 +133,6 @@ pub struct SentEntry {
 /// partition for the message.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Claim {
-    /// The ids.
     #[prost(message, repeated, tag = "1")]
     pub entries: Vec<ClaimEntry>,
 }
@@ -140,13 +140,12 @@ pub struct Claim {
 /// One id to claim.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct ClaimEntry {
-    /// The deduplication id.
     #[prost(string, tag = "1")]
     pub deduplication_id: String,
-    /// The partition that wants it, by its place among the queue's partitions.
+    /// The claiming partition, as an index into the queue's partitions.
     #[prost(uint64, tag = "2")]
     pub place: u64,
-    /// Starts the five minutes again, if that partition has the claim.
+    /// Whether to restart the five minutes, if that partition holds the claim.
     #[prost(bool, tag = "3")]
     pub renews: bool,
 }
@@ -162,13 +161,13 @@ pub struct Claimed {
 /// The holder of a deduplication id.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Holder {
-    /// The place of the partition that claimed it first.
+    /// The index of the partition that claimed the id first.
     #[prost(uint64, tag = "1")]
     pub place: u64,
     /// The message with this id, if the answering partition has added one.
     #[prost(message, optional, tag = "2")]
     pub message: Option<SentEntry>,
-    /// The partition that wants the id had claimed it before.
+    /// Whether the claiming partition already held the claim.
     #[prost(bool, tag = "3")]
     pub is_repeated: bool,
 }

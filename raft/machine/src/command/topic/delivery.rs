@@ -1,4 +1,7 @@
-//! Deliveries to endpoints other than SQS.
+//! The stored form of an SNS delivery to an endpoint other than SQS, such as HTTP or a phone.
+//!
+//! Such a delivery may need many retries, so it waits as a message in an internal queue. The
+//! message's body is the text, and its attributes are the fields defined here.
 
 use bytes::Bytes;
 
@@ -7,13 +10,12 @@ use bytes::Bytes;
 /// them when it is sent.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct DeliveryFields {
-    /// The kind of delivery.
     #[prost(enumeration = "DeliveryKind", tag = "1")]
     pub kind: i32,
     /// The id of the message that was published, 16 bytes.
     #[prost(bytes = "bytes", tag = "2")]
     pub message_id: Bytes,
-    /// When it was published.
+    /// When the message was published.
     #[prost(uint64, tag = "3")]
     pub published_ms: u64,
     /// The subject, or empty.
@@ -32,10 +34,10 @@ pub struct DeliveryFields {
     /// For confirmations: the token that the endpoint must return.
     #[prost(string, tag = "8")]
     pub token: String,
-    /// Confirmations: the content type that the subscription wants.
+    /// For confirmations: the content type that the subscription wants.
     #[prost(string, tag = "9")]
     pub content_type: String,
-    /// Confirmations: the subscription's protocol. Empty for HTTP and HTTPS.
+    /// For confirmations: the subscription's protocol. Empty for HTTP and HTTPS.
     #[prost(string, tag = "10")]
     pub protocol: String,
     /// For apps: whether the text was written for their platform, and is its payload.

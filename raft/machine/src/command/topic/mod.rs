@@ -1,4 +1,8 @@
-//! Commands and replies of a topic: publishing, subscriptions and delivery progress.
+//! Commands and replies of an SNS topic: publishing, subscriptions and delivery progress.
+//!
+//! A topic stores each published message once, in a log. A worker on the leader's node delivers new
+//! messages to all subscribers in *rounds*, and records each round with [`Advance`]. A subscriber
+//! that misses a round is *behind*, and catches up alone. `crate::topic` applies these commands.
 
 use std::collections::BTreeMap;
 
@@ -20,10 +24,9 @@ pub use subscriptions::{
 /// One command to a topic.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct TopicCommand {
-    /// The idempotency key of the API call, 16 bytes, or empty; as for queues.
+    /// The API call's idempotency key (`base/idempotency.rs`): 16 bytes, or empty for none.
     #[prost(bytes = "bytes", tag = "1")]
     pub invocation: Bytes,
-    /// The operation.
     #[prost(oneof = "TopicOp", tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 40, 41")]
     pub op: Option<TopicOp>,
 }
@@ -32,7 +35,7 @@ impl TopicCommand {
     /// The tag of [`TopicOp::Configure`].
     pub(crate) const CONFIGURE: u32 = 9;
 
-    /// A node's own command, as it is proposed.
+    /// Encodes a command without an idempotency key, for a node's own work.
     pub fn own(op: TopicOp) -> Bytes {
         let command = TopicCommand { invocation: Bytes::new(), op: Some(op) };
         command.encode_to_vec().into()
@@ -49,7 +52,7 @@ pub enum TopicOp {
     /// Records a finished round of deliveries.
     #[prost(message, tag = "3")]
     Advance(Advance),
-    /// Makes a subscription, or finds the same one.
+    /// Creates a subscription, or returns an existing one that matches.
     #[prost(message, tag = "4")]
     Subscribe(Subscribe),
     /// Confirms a subscription.
@@ -82,7 +85,7 @@ pub enum TopicOp {
     Tier(super::tier::Tier),
 }
 
-/// The settings that a topic's machine has to know. Replies [`Done`].
+/// Copies the settings that a topic's machine needs from the catalog. Replies [`Done`].
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Configure {
     /// The version of the catalog's record.
@@ -100,7 +103,6 @@ pub struct Configure {
 /// [`Published`](TopicAnswer::Published), with an entry for each.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Publish {
-    /// The messages.
     #[prost(message, repeated, tag = "1")]
     pub entries: Vec<PublishEntry>,
 }
@@ -109,13 +111,12 @@ pub struct Publish {
 /// is a duplicate. Replies [`Done`].
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Accept {
-    /// The group that they come from.
+    /// The sending group.
     #[prost(uint64, tag = "1")]
     pub origin: u64,
     /// The rising number of each entry.
     #[prost(uint64, repeated, tag = "2")]
     pub numbers: Vec<u64>,
-    /// The messages.
     #[prost(message, repeated, tag = "3")]
     pub entries: Vec<PublishEntry>,
 }
@@ -157,14 +158,14 @@ pub struct MessageFields {
 /// Does nothing if another round has ended since this one began. Replies [`Done`].
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Advance {
-    /// The number of the round: how many had ended when it began.
+    /// The number of rounds that had ended when this one began.
     #[prost(uint64, tag = "1")]
     pub round: u64,
-    /// The sequence of the last message that is done.
+    /// The sequence of the last message that the round delivered.
     #[prost(uint64, tag = "2")]
     pub to: u64,
-    /// Subscribers that have become behind in this round, and those that were and are no more: they
-    /// are as far as `to`.
+    /// The subscribers that fell behind in this round, and those that caught up. The latter have
+    /// reached `to`.
     #[prost(message, repeated, tag = "3")]
     pub subscribers: Vec<Behind>,
     /// Subscriptions whose queues have more partitions than they use.
@@ -178,20 +179,19 @@ pub struct Grown {
     /// The subscription's number.
     #[prost(uint64, tag = "1")]
     pub subscription: u64,
-    /// The group of its queue's last partition.
+    /// The group of the last partition of the subscribed queue.
     #[prost(uint64, tag = "2")]
     pub last_partition: u64,
 }
 
-/// How far one subscriber is that is behind the others. As an operation, it says that this one has
-/// got so far by itself; it does nothing for one that is not behind. Replies
-/// [`Done`].
+/// The progress of a subscriber that is behind the others. As an operation, it records that
+/// progress, unless the subscriber is no longer behind. Replies [`Done`].
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Behind {
     /// The subscription's number.
     #[prost(uint64, tag = "1")]
     pub subscription: u64,
-    /// The sequence of the last message that is done for it.
+    /// The sequence of the last message that this subscriber no longer needs.
     #[prost(uint64, tag = "2")]
     pub done: u64,
 }
@@ -199,7 +199,6 @@ pub struct Behind {
 /// The reply to a command.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct TopicReply {
-    /// The answer.
     #[prost(oneof = "TopicAnswer", tags = "1, 2, 3, 4, 5")]
     pub answer: Option<TopicAnswer>,
 }
@@ -214,13 +213,11 @@ pub enum TopicAnswer {
     /// The messages that were added.
     #[prost(message, tag = "2")]
     Published(Sent),
-    /// The subscription as it now is.
+    /// The subscription after the command.
     #[prost(message, tag = "3")]
     Subscription(Subscription),
-    /// Subscriptions.
     #[prost(message, tag = "4")]
     Listed(Listed),
-    /// Rejected.
     #[prost(enumeration = "TopicRejection", tag = "5")]
     Rejected(i32),
 }
@@ -241,7 +238,7 @@ pub enum TopicRejection {
     SubscriptionDiffers = 2,
     /// No subscription waits for this token.
     NoSuchToken = 3,
-    /// The topic has as many subscriptions as its quota allows, or has had as many as it can count.
+    /// The topic has reached its quota of subscriptions, or has run out of subscription numbers.
     TooManySubscriptions = 4,
     /// The subscription would exceed [`SUBSCRIPTION_BYTES_MAX`].
     SubscriptionTooLarge = 8,

@@ -1,4 +1,7 @@
-//! Subscriptions, and the commands about them.
+//! The record of an SNS subscription, and the commands that create, confirm, change and end it.
+//!
+//! Subscriptions are stored in their topic's Raft group, and not in the catalog. So one log orders
+//! them with the published messages, and each subscription starts at an exact sequence.
 
 use std::collections::BTreeMap;
 
@@ -13,10 +16,10 @@ pub struct Subscription {
     /// Rises with each subscription of the topic.
     #[prost(uint64, tag = "1")]
     pub number: u64,
-    /// The UUID at the end of its ARN, 16 bytes.
+    /// The UUID at the end of the subscription's ARN, 16 bytes.
     #[prost(bytes = "bytes", tag = "2")]
     pub id: Bytes,
-    /// Such as `sqs`.
+    /// The protocol, such as `sqs`.
     #[prost(string, tag = "3")]
     pub protocol: String,
     /// Where messages go.
@@ -25,47 +28,48 @@ pub struct Subscription {
     /// The account that subscribed.
     #[prost(string, tag = "5")]
     pub owner: String,
-    /// Its attributes in canonical form.
+    /// The attributes in canonical form.
     #[prost(btree_map = "string, string", tag = "6")]
     pub attributes: BTreeMap<String, String>,
     /// The confirmation token; empty once confirmed, or if none was needed.
     #[prost(string, tag = "7")]
     pub token: String,
-    /// Whether only its owner may end it.
+    /// Whether only the owner may end the subscription.
     #[prost(bool, tag = "8")]
     pub authenticated: bool,
-    /// It gets messages with later sequences than this.
+    /// The subscription gets only messages with higher sequences.
     #[prost(uint64, tag = "9")]
     pub after: u64,
-    /// Messages up to this sequence are replayed to it. 0 without a replay.
+    /// Messages up to this sequence are replayed. 0 without a replay.
     #[prost(uint64, tag = "10")]
     pub replayed_until: u64,
-    /// It gets no messages that were published later than this; 0 for no end.
+    /// Messages that were published later are not delivered; 0 for no end.
     #[prost(uint64, tag = "11")]
     pub until_ms: u64,
-    /// In answers: whether its replay has not ended.
+    /// In answers: whether the replay is still running.
     #[prost(bool, tag = "12")]
     pub is_replaying: bool,
     /// The ARN of the principal that subscribed.
     #[prost(string, tag = "13")]
     pub principal: String,
-    /// The token that confirmed it, so that a second confirmation gets the same reply.
+    /// The token that confirmed the subscription, so that a second confirmation gets the same
+    /// reply.
     #[prost(string, tag = "20")]
     pub used_token: String,
-    /// Since when it waits to be confirmed.
+    /// When the subscription began to wait for its confirmation.
     #[prost(uint64, tag = "21")]
     pub waits_since_ms: u64,
-    /// It has ended and is hidden, but its token can restore it.
+    /// Whether the subscription has ended. It is then hidden, but its token can restore it.
     #[prost(bool, tag = "22")]
     pub ended: bool,
-    /// How often `Subscribe` was repeated while it waited to be confirmed.
+    /// How often the endpoint subscribed again while the confirmation was pending.
     #[prost(uint64, tag = "30")]
     pub reminders: u64,
-    /// The partitions of its standard queue that messages go to, the oldest first. Messages before
-    /// the first entry go to the first partition.
+    /// For a standard queue, the partitions that get the messages, the oldest entry first. Messages
+    /// before the first entry go to the first partition.
     #[prost(message, repeated, tag = "31")]
     pub spreads: Vec<Spread>,
-    /// The start of its replay, if that lies in a tiered object. `after` is then too low.
+    /// The start of the replay, if that lies in a tiered object. `after` is then too low.
     #[prost(uint64, tag = "32")]
     pub from_ms: u64,
 }
@@ -73,7 +77,7 @@ pub struct Subscription {
 /// The partitions of a standard queue that share a subscription's messages, until the next spread.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Spread {
-    /// It applies to messages with later sequences than this.
+    /// The spread applies to messages with higher sequences.
     #[prost(uint64, tag = "1")]
     pub after: u64,
     /// The group of the last of these partitions. Unlike a count, a group cannot be mistaken for a
@@ -94,17 +98,17 @@ pub struct Replay {
 }
 
 impl Subscription {
-    /// Whether it waits to be confirmed, and gets nothing yet.
+    /// Whether the subscription waits for its confirmation, and gets no messages yet.
     pub fn is_pending(&self) -> bool {
         !self.token.is_empty()
     }
 }
 
-/// Makes a subscription, or finds the one with the same protocol and endpoint. Replies
+/// Creates a subscription, or returns the one with the same protocol and endpoint. Replies
 /// [`Subscription`] or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Subscribe {
-    /// The subscription. The topic gives it its number, its id and the first message.
+    /// The topic assigns the number, the id and the first message.
     #[prost(message, optional, tag = "1")]
     pub subscription: Option<Subscription>,
     /// The attributes that the caller gave, in canonical form; compared with those of an existing
@@ -122,10 +126,9 @@ pub struct Subscribe {
 /// Confirms the subscription that has this token. Replies [`Subscription`] or a rejection.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Confirm {
-    /// The token.
     #[prost(string, tag = "1")]
     pub token: String,
-    /// Whether only its owner may end it.
+    /// Whether only the owner may end the subscription.
     #[prost(bool, tag = "2")]
     pub authenticated: bool,
 }
@@ -133,7 +136,7 @@ pub struct Confirm {
 /// Changes attributes of a subscription. Replies [`Subscription`] or a rejection.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct SetSubscription {
-    /// Its id, 16 bytes.
+    /// The subscription's id, 16 bytes.
     #[prost(bytes = "bytes", tag = "1")]
     pub id: Bytes,
     /// New values in canonical form; an empty value removes the attribute.
@@ -144,14 +147,14 @@ pub struct SetSubscription {
     pub replay: Option<Replay>,
 }
 
-/// Ends a subscription. It gets no message that is published afterwards. Replies
-/// [`Done`](super::Done), whether there was one or not.
+/// Ends a subscription, which gets no message that is published afterwards. Replies
+/// [`Done`](super::Done), even if the subscription did not exist.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Unsubscribe {
-    /// Its id, 16 bytes.
+    /// The subscription's id, 16 bytes.
     #[prost(bytes = "bytes", tag = "1")]
     pub id: Bytes,
-    /// A token that can restore it for a while; empty for none.
+    /// A token that can restore the subscription for a while; empty for none.
     #[prost(string, tag = "2")]
     pub token: String,
 }
@@ -162,10 +165,10 @@ pub struct List {
     /// The id of one subscription; empty for all.
     #[prost(bytes = "bytes", tag = "1")]
     pub id: Bytes,
-    /// Only those after this id; empty for all.
+    /// Only subscriptions after this id are listed; empty for all.
     #[prost(bytes = "bytes", tag = "2")]
     pub after: Bytes,
-    /// The limit on items.
+    /// The limit on subscriptions.
     #[prost(uint32, tag = "3")]
     pub max: u32,
 }
