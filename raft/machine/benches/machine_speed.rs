@@ -1,9 +1,10 @@
-//! How fast a queue partition applies commands, and what a backlog costs in memory.
+//! Measures how fast a queue partition applies commands, and how much memory a backlog takes.
 //!
 //!     cargo bench -p raft-machine --bench machine_speed
 //!
-//! Bounded: a million small messages, about a gigabyte, well under a minute. It measures the state
-//! machine alone, on one thread, with the decoding of commands.
+//! Each kind of queue is measured behind a backlog of a million small messages, to expose costs
+//! that grow with it. A run takes about a gigabyte and well under a minute. It measures the state
+//! machine alone, on one thread, including the decoding of commands.
 
 use std::fs;
 use std::time::{Duration, Instant};
@@ -19,9 +20,9 @@ use raft_machine::command::queue::{
 use raft_machine::{Machine, MachineKind};
 use raft_types::Millis;
 
-/// Messages that wait while the rest is measured.
+/// The number of messages in the queue during a measurement.
 const BACKLOG: u64 = 1_000_000;
-/// Commands that each number is an average of.
+/// The number of messages that each result is averaged over.
 const MEASURED: u64 = 20_000;
 /// Commands in a batch.
 const BATCH: u64 = 100;
@@ -44,7 +45,7 @@ fn main() {
 struct Bench {
     machine: Machine,
     fifo: bool,
-    /// 0: messages have none.
+    /// The number of message groups; 0 sends messages without a group.
     groups: u64,
     now: u64,
     made: u64,
@@ -60,7 +61,7 @@ impl Bench {
         bench
     }
 
-    /// Applies operations as one batch; the time that took.
+    /// Applies operations as one batch, and returns the elapsed time and the replies.
     fn apply(&mut self, ops: Vec<QueueOp>) -> (Duration, Vec<Reply>) {
         self.now += 1;
         let commands = ops.into_iter().map(|op| {
@@ -88,7 +89,7 @@ impl Bench {
         QueueOp::Send(Send { entries: vec![entry] })
     }
 
-    /// Sends `count` messages; the average for one.
+    /// Sends `count` messages, and returns the mean time for one.
     fn fill(&mut self, count: u64, body: &Bytes) -> Duration {
         let mut spent = Duration::ZERO;
         for _ in 0..count / BATCH {
@@ -142,7 +143,7 @@ fn receipts(replies: &[Reply]) -> Vec<Receipt> {
     }
 }
 
-/// What 100,000 waiting messages of 1 KiB cost, with the idempotency window.
+/// Prints the memory of 100,000 waiting messages of 1 KiB, including their cached replies.
 fn memory() {
     let before = resident_kib();
     let mut bench = Bench::new(false, 0);

@@ -1,5 +1,8 @@
-//! What an answered call costs that a queue partition remembers, and how long the longest batch
-//! takes while millions of them come and go.
+//! Measures the memory of a queue partition's reply cache, which makes retries take effect once.
+//!
+//! A busy queue caches millions of replies, and its node throttles by their estimated size. This
+//! prints the real and the estimated bytes for each reply. It also prints the slowest batch, which
+//! shows whether a growing index causes pauses.
 //!
 //!     cargo bench -p raft-machine --bench window_memory
 
@@ -24,7 +27,7 @@ fn main() {
     for millions in [1, 2, 4] {
         let mut longest = Duration::ZERO;
         while remembered < millions * 1_000_000 {
-            // Nothing else stays of a command without entries.
+            // A command without entries leaves only its cached reply.
             let ops = (0..BATCH).map(|_| QueueOp::ChangeVisibility(ChangeVisibility::default()));
             longest = longest.max(apply(&mut machine, remembered, ops));
             remembered += BATCH;
@@ -38,7 +41,7 @@ fn main() {
     }
 }
 
-/// Applies operations as one batch, each under an invocation of its own; the time that took.
+/// Applies operations as one batch, each with its own idempotency key. Returns the elapsed time.
 fn apply(machine: &mut Machine, first: u64, ops: impl Iterator<Item = QueueOp>) -> Duration {
     let commands = (first..).zip(ops).map(|(number, op)| {
         let command = QueueCommand {

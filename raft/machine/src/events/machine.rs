@@ -1,4 +1,8 @@
-//! Applies batches to a group of events, and converts its state to rows and back.
+//! Connects the S3 events machine (`mod.rs`) to the engine, by implementing [`StateMachine`].
+//!
+//! The state is exported as key-value rows for checkpoints and snapshots. There is one row of
+//! counters, the cached replies, and a row for each intent or event. The indexes have no rows, and
+//! are rebuilt while loading.
 
 use std::collections::BTreeSet;
 

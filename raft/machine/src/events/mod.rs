@@ -1,15 +1,16 @@
-//! The S3 events of an account in a region, from before a write until their delivery.
+//! The state machine that holds an account's S3 event notifications until they are delivered.
 //!
-//! A write to the object store and a log entry cannot be atomic. So a writer records an intent,
-//! writes, and commits the event. If the intent's lease ends first, the leader asks the store.
-//! It does so several times, because the store may finish a write after its writer has died.
+//! A write to the object store and a log entry cannot be atomic, yet every write must raise its
+//! event. So a writer records an *intent*, writes the object, and commits the event. An intent has
+//! a lease. If the lease ends first, the leader *settles* the intent by checking the store. It
+//! checks several times, because the store may finish a write after its writer has died.
 //!
 //! Invariants:
 //! - Intents and events share one counter. Each destination gets its events by rising number.
 //! - A writer can commit its events even if its intent was settled meanwhile.
-//! - An object's highest sequencer belongs to its last write. Only the store knows the order of
-//!   writes that overlap. Their writers reserve a sequencer first, and then look at the object. A
-//!   write that was replaced takes its intent's number instead.
+//! - S3's *sequencer* orders an object's events, and the highest belongs to the last write. Only
+//!   the store knows the order of writes that overlap. Their writers reserve a sequencer first, and
+//!   then read the object. A write that was replaced takes its intent's number instead.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -30,14 +31,14 @@ mod machine;
 /// How long an intent belongs to its writer, unless it is renewed.
 pub const LEASE: Millis = Millis(15_000);
 
-/// The pause between looks at an abandoned intent doubles this often, to about an hour.
+/// The pause between checks of an abandoned intent doubles this often, to about an hour.
 const DOUBLINGS_MAX: u32 = 8;
 /// The most intents, and the most events for one destination, before writes are throttled.
 const BACKLOG_MAX: usize = 100_000;
 /// The estimated memory of an entry, beyond its strings.
 const ENTRY_BYTES: usize = 300;
 
-/// The state of a group of events.
+/// The intents and undelivered events of an account in a region.
 pub struct Events {
     clock: Clock,
     level: Level,
@@ -55,7 +56,6 @@ pub struct Events {
 /// An intent or an event, as its row holds it.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Entry {
-    /// Its content.
     #[prost(message, required, tag = "1")]
     pub event: Event,
     /// Orders the events of one object. 0 for an intent.
@@ -67,7 +67,7 @@ pub struct Entry {
     /// Whether another intent for the object was open at the same time as this one.
     #[prost(bool, tag = "4")]
     overlaps: bool,
-    /// How often the leader has looked at an intent since its writer was last heard.
+    /// How often the leader has checked the store since the intent was created or last renewed.
     #[prost(uint32, tag = "5")]
     pub looks: u32,
 }

@@ -1,3 +1,8 @@
+//! Tests that each S3 write raises exactly one event, despite retries, lost writers and overlaps.
+//!
+//! The tests play both the writers and the leader that settles abandoned intents. The machine is
+//! reloaded from its deltas after every command, so they also prove that its rows are complete.
+
 use super::*;
 use crate::MachineKind;
 use crate::command::Batch;

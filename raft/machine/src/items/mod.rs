@@ -1,4 +1,8 @@
-//! The item store: many small, opaque values with 16-byte keys.
+//! The item store: a replicated map from 16-byte keys to small, opaque values.
+//!
+//! DynamoDB tables, push endpoints and alarms need only reads and conditional writes. So they share
+//! this one state machine, and their logic stays on the nodes. An item may have an *alias*, a
+//! second unique key. A write may also add an event to an outbox, which the leader then delivers.
 //!
 //! Invariants:
 //! - Keys are unique, and so are aliases.
@@ -43,7 +47,7 @@ const EVENT_BYTES: u64 = 1_024;
 /// A full outbox rejects further events with their causes.
 const EVENTS_MAX: usize = 10_000;
 
-/// How long writes are remembered: DynamoDB honours a `ClientRequestToken` for 10 minutes.
+/// The reply cache's limits. DynamoDB honours a `ClientRequestToken` for 10 minutes.
 const LIMITS: Limits = Limits { span: Millis(10 * 60 * 1000), ..idempotency::LIMITS };
 
 /// Items by number, by key and by alias.
@@ -53,7 +57,7 @@ pub struct Items {
     by_number: BTreeMap<u64, Item>,
     keys: Index,
     aliases: Index,
-    /// The number of the last one.
+    /// The highest item number that was issued.
     last: u64,
     /// The version of the last write.
     version: u64,
@@ -65,11 +69,11 @@ pub struct Items {
     invocations: Window<Parameters>,
     events: Outbox<ItemEvent>,
     has_new_events: bool,
-    /// Numbers of items that were written or removed since the last cut.
+    /// The numbers of the items that were written or removed since the last delta.
     touched: BTreeSet<u64>,
-    /// The greatest number that was in a cut, or in a portion of one.
+    /// The highest item number that any delta, or part of one, has covered.
     saved_last: u64,
-    /// The meta row of the last cut.
+    /// The meta row at the last delta.
     saved_meta: Option<MetaRecord>,
 }
 
@@ -95,18 +99,17 @@ impl Items {
         }
     }
 
-    /// The item of a key.
     pub fn get(&self, key: &[u8; 16]) -> Option<&Item> {
         self.by_number.get(&self.keys.get(key)?)
     }
 
-    /// The items whose keys start with `prefix`, oldest first. It looks at all items.
+    /// The items whose keys start with `prefix`, oldest first. This scans all items.
     pub fn with_prefix(&self, prefix: &[u8]) -> Vec<Item> {
         let all = self.by_number.values();
         all.filter(|item| item.key.starts_with(prefix)).cloned().collect()
     }
 
-    /// The events that wait, by rising number.
+    /// The events in the outbox, by ascending number.
     pub fn events(&self) -> impl ExactSizeIterator<Item = (u64, &ItemEvent)> {
         self.events.iter()
     }
@@ -165,7 +168,7 @@ impl Items {
         Some(ItemsAnswer::Written(written))
     }
 
-    /// Writes an item, in the place of the one that has this number. Its alias must be free.
+    /// Writes an item, replacing the one with the given number, if any. The alias must be free.
     fn replace(
         &mut self,
         own: Option<u64>,
@@ -226,7 +229,7 @@ fn key(bytes: &Bytes) -> Option<Key> {
     Key::try_from(&bytes[..]).ok()
 }
 
-/// A key that may be missing.
+/// Parses a key that may be empty. The outer `None` means that it is malformed.
 fn optional_key(bytes: &Bytes) -> Option<Option<Key>> {
     match bytes.is_empty() {
         true => Some(None),
@@ -254,7 +257,7 @@ impl StateMachine for Items {
     fn adds_bytes(&self, command: &Bytes) -> bool {
         let op = ItemsCommand::decode(command.clone()).ok().and_then(|command| command.op);
         op.is_some_and(|op| match op {
-            // With another version it is a conflict, or the retry of a write that was done.
+            // A put with another version is a conflict or a retry, and stores nothing.
             ItemsOp::Put(put)
             | ItemsOp::Announce(Announce { cause: Some(EventCause::Put(put)), .. }) => {
                 let item = key(&put.key).and_then(|key| self.get(&key));
@@ -287,7 +290,7 @@ impl StateMachine for Items {
         self.value_bytes + ITEM_BYTES * items + EVENT_BYTES * events
     }
 
-    /// Conditional writes name versions, page tokens name items, and topics remember events.
+    /// Clients remember versions and item numbers, and topics remember the numbers of events.
     fn skip_numbers(&mut self, skip: Skip) {
         self.version += skip.numbers();
         self.last += skip.numbers();

@@ -1,4 +1,8 @@
-//! Atomic multi-item writes, events, and reads. A leader may answer reads without the log.
+//! The item store's larger operations: atomic writes of several items, events, and reads.
+//!
+//! A write checks all versions and limits before it changes anything, so it applies fully or not at
+//! all. An event enters the outbox in the same step as the change that it reports. Reads change
+//! nothing, so a leader may answer them without a log entry.
 
 use bytes::Bytes;
 use prost::Message as _;
@@ -14,14 +18,14 @@ use crate::command::items::{
     ItemsOp, ListItems, ReadItems, WriteItems,
 };
 
-/// Items that are read at a time.
+/// The most items that one read returns.
 const READ_MAX: u32 = 1_000;
 /// The approximate limit on the values of one listing. It always has at least one item.
 const LIST_BYTES: usize = 1 << 20;
 
 impl Items {
-    /// Writes unless that was done before. A node repeats a write whose reply a failover has lost.
-    /// After a conflict it would read the items again, and change them a second time.
+    /// Applies a write, unless it is a retry. A node repeats a write whose reply was lost in a
+    /// failover. Without the cache, that retry would conflict, and the node would redo the change.
     pub(super) fn write_once(&mut self, write: WriteItems) -> Option<ItemsAnswer> {
         let invocation = idempotency::key(&write.invocation);
         let parameters = Parameters(write.parameters);
@@ -62,7 +66,7 @@ impl Items {
         Some(ItemsAnswer::Done(Done {}))
     }
 
-    /// A write that removes or shrinks needs no room.
+    /// Whether a write stays within its limits. A write that adds no items or bytes always does.
     fn has_room(&self, write: &WriteItems) -> bool {
         let (mut items, mut bytes) = (self.by_number.len() as u64, self.value_bytes);
         let (items_before, bytes_before) = (items, bytes);
@@ -148,7 +152,7 @@ impl Items {
         Some(behind.map(|(_, item)| item.clone()).collect())
     }
 
-    /// Looks at all items: only bounded groups are listed so.
+    /// Scans all items, so callers use this only for groups of bounded size.
     fn list(&self, list: &ListItems) -> Option<Found> {
         let (first, last) = (key(&list.first)?, key(&list.last)?);
         let asked = self.by_number.values();
@@ -172,7 +176,7 @@ impl Items {
     }
 }
 
-/// The digest of a remembered write's parameters; 0 if it is unknown.
+/// The cached reply to a write: the digest of its parameters, or 0 if that is unknown.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct Parameters(u64);
 

@@ -1,4 +1,8 @@
-//! Converts items to rows and back.
+//! Converts the item store to key-value rows and back, for checkpoints and snapshots.
+//!
+//! Each item is one row under its number, so a checkpoint writes only the items that changed. Other
+//! rows hold the counters, the cached replies and the outbox. The indexes by key and alias are
+//! rebuilt while loading, which rejects rows that contradict each other.
 
 use std::ops::Range;
 
@@ -20,7 +24,7 @@ use crate::tables;
 /// The version of the rows' format. Rises when older code could no longer read them.
 const FORMAT: u32 = 1;
 
-/// Counters.
+/// The row with the format version, the clock and the counters.
 #[derive(Clone, PartialEq, prost::Message)]
 pub(super) struct MetaRecord {
     #[prost(uint32, tag = "1")]
@@ -64,7 +68,7 @@ impl Items {
         rows
     }
 
-    /// Reads what the last cut held.
+    /// Starts a scan over the rows that existed at the last delta.
     pub(super) fn cursor(&self) -> ScanCursor {
         ScanCursor::of(vec![
             self.saved_last + 1,
@@ -92,7 +96,7 @@ impl Items {
         self.by_number.range(numbers).map(|(number, item)| (*number, row(item)))
     }
 
-    /// Changes of the first items that were touched.
+    /// Takes the changes of at most `rows_max` items, the lowest numbers first.
     pub(super) fn take_some(&mut self, rows_max: usize) -> Delta {
         let mut delta = Delta::default();
         for _ in 0..rows_max {

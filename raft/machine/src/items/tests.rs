@@ -1,3 +1,9 @@
+//! Tests the item store, the key-value machine behind tables and push endpoints.
+//!
+//! Each test applies commands to one machine, without Raft. They cover conditional writes, unique
+//! aliases, atomic writes of several items, retries, limits and events. Some reload the machine
+//! from its rows, to prove that these rules survive a restart.
+
 use super::*;
 use crate::Machine;
 use crate::command::items::{Full, ItemWrite, ListItems, ReadItems, RemoveItem, WriteItems};
@@ -18,7 +24,7 @@ fn name(name: u8) -> Bytes {
     Bytes::copy_from_slice(&[name; 16])
 }
 
-/// Writes an item. Gives its version, or the key of the item that is in the way.
+/// Writes an item. Returns its new version, or the key of the conflicting item.
 fn put(items: &mut Machine, key: u8, alias: u8, version: u64) -> Result<u64, Option<Bytes>> {
     let put = PutItem {
         key: name(key),
@@ -60,7 +66,7 @@ fn a_write_replaces_the_version_that_it_names() {
     apply(&mut items, ItemsOp::Remove(RemoveItem { key: name(1) }));
     apply(&mut items, ItemsOp::Remove(RemoveItem { key: name(1) }));
     assert_eq!(put(&mut items, 2, 12, 3), Ok(4));
-    // Whoever knows an earlier item of this key does not replace the new one.
+    // A version from before the removal does not match the new item.
     assert_eq!(put(&mut items, 1, 11, 0), Ok(5));
     assert_eq!(put(&mut items, 1, 11, 2), Err(Some(name(1))));
 }
@@ -141,11 +147,11 @@ fn several_items_are_written_or_none() {
     let mut items = Machine::new(MachineKind::Items);
     let done = ItemsAnswer::Done(Done {});
     assert_eq!(write(&mut items, &[(2, 0, Some(1)), (1, 0, Some(1))], 9), done);
-    // The second one is there already.
+    // The second item already exists.
     let answer = write(&mut items, &[(3, 0, Some(1)), (1, 0, Some(2))], 9);
     assert_eq!(key_of_conflict(&answer), Some(1));
     assert_eq!(read(&mut items, all()), [2, 1]);
-    // The versions are those of the writes, in their order.
+    // The first write assigned the versions in the order of its items.
     assert_eq!(write(&mut items, &[(2, 1, None), (1, 2, Some(2)), (4, 0, None)], 9), done);
     assert_eq!(read(&mut items, all()), [1]);
     assert_eq!(key_of_conflict(&write(&mut items, &[(2, 1, None)], 9)), None);
@@ -166,7 +172,7 @@ fn there_is_room_for_what_takes_none() {
     assert_eq!(write(&mut items, &[(1, 0, Some(1)), (2, 0, Some(1))], 2), done);
     assert_eq!(write(&mut items, &[(3, 0, Some(1))], 2), full);
     assert_eq!(write(&mut items, &[(3, 0, Some(1)), (1, 1, None)], 2), done);
-    // The bound has become smaller meanwhile.
+    // A write that adds nothing succeeds even under a lower limit.
     assert_eq!(write(&mut items, &[(2, 2, Some(5))], 1), done);
     assert_eq!(read(&mut items, all()), [2, 3]);
 }
@@ -198,7 +204,8 @@ fn items_are_listed_in_the_order_of_their_keys() {
     assert!(items.as_items().unwrap().look(&ItemsCommand::encoded(remove)).is_none());
 }
 
-/// Whether an item is there after this: it is created, removed, and the first write comes again.
+/// Creates and removes an item, and retries the creation after a pause. Returns whether the item
+/// exists again.
 fn comes_back(pause_ms: u64) -> bool {
     let create = ItemsOp::Write(WriteItems {
         writes: vec![ItemWrite { key: name(1), value: Some(Bytes::new()), ..ItemWrite::default() }],

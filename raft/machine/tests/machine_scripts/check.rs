@@ -1,15 +1,19 @@
-//! Runs stories and compares them with their files.
+//! Runs the scripts of a directory, and compares their output with the text in their files.
+//!
+//! A script has input lines, which begin with `> `, and their expected output. The runner rebuilds
+//! the file from the inputs and an interpreter's answers, and reports the first difference. With
+//! `MILLRACE_REWRITE` set, it overwrites the file instead.
 
 use std::fs;
 use std::path::Path;
 
-/// Something that obeys input lines.
+/// Executes a script's input lines against one kind of machine.
 pub(crate) trait Interpreter {
-    /// Does what a line says and tells, line by line, what came of it.
+    /// Executes one input line, and returns its lines of output.
     fn obey(&mut self, line: &str) -> Vec<String>;
 }
 
-/// Checks every story of a directory below `testscripts/`, each with an interpreter of its own.
+/// Checks every script in a directory below `testscripts/`, each with a new interpreter.
 pub(crate) fn directory<I: Interpreter>(name: &str, interpreter: impl Fn() -> I) {
     // Cargo runs tests in their package's directory.
     let directory = Path::new("testscripts").join(name);
@@ -22,7 +26,7 @@ pub(crate) fn directory<I: Interpreter>(name: &str, interpreter: impl Fn() -> I)
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// Checks one story, or writes its outputs anew.
+/// Checks one script, or rewrites its outputs.
 fn check(path: &Path, interpreter: &mut impl Interpreter) -> Result<(), String> {
     let expected = fs::read_to_string(path).expect("the story can be read");
     let actual = retell(&expected, interpreter);
@@ -37,7 +41,7 @@ fn check(path: &Path, interpreter: &mut impl Interpreter) -> Result<(), String> 
     Err(format!("{}\n{}", path.display(), differences(&expected, &actual)))
 }
 
-/// The story with the outputs that the interpreter gives.
+/// Returns the script's text with the interpreter's actual outputs.
 fn retell(story: &str, interpreter: &mut impl Interpreter) -> String {
     let mut retold = String::new();
     for line in story.lines() {

@@ -1,9 +1,12 @@
-//! Stories of the state machines: each file below `testscripts/` is one, with what was done and
-//! what came of it.
+//! Transcript tests of the state machines, without Raft, disks or a network.
 //!
-//! A line that begins with `> ` is an input; the lines after it, up to the next input, comment or
-//! empty line, are its output. `# ` begins a comment. After a wanted change of behaviour, run the
-//! tests with `MILLRACE_REWRITE=1`, which writes the outputs anew, and read the difference.
+//! Each file below `testscripts/` is a *script*: commands for one machine, with their expected
+//! output. So a reviewer reads behaviour as text, and the machines' APIs can change without
+//! touching the tests. One module for each kind of machine interprets the lines.
+//!
+//! A line that begins with `> ` is an input. The lines after it, up to the next input, comment or
+//! empty line, are its output. `# ` begins a comment. After an intended change of behaviour, run
+//! the tests with `MILLRACE_REWRITE=1` to rewrite the outputs, and review the diff.
 
 mod catalog;
 mod check;

@@ -1,15 +1,18 @@
-//! Stories of a shard.
+//! Interprets the scripts in `testscripts/shard`, which test one shard's state machine.
 //!
-//!     configure version=1 retention=1d [records=2] [bytes=100]    limits are of a second
+//! They cover retention, throughput limits, closing and idempotent producers. Each input line
+//! becomes a command or a read, and its result becomes the expected output. The verbs are:
+//!
+//!     configure version=1 retention=1d [records=2] [bytes=100]    the limits are per second
 //!     put a b c [call=KEY]                 records whose keys and data are these words
 //!     recall call=KEY                      what the call has put
 //!     produce a b producer=1 sequence=1 [digest=0] [ancestors=unasked]
 //!     crowd producers=9                    one record from each of these producers
 //!     close
 //!     expire                               a leader's tick
-//!     read [from=0] [since=TIME] [max=9]   records with their times, and where to go on
+//!     read [from=0] [since=TIME] [max=9]   records with their times, and the next index
 //!     span                                 first and next index
-//!     restart                              the machine as its rows bring it back
+//!     restart                              reloads the machine from its rows
 
 use bytes::Bytes;
 use prost::Message;

@@ -1,4 +1,8 @@
-//! Stories of a video stream. Each step also checks deltas and scans, and restarts the machine.
+//! Interprets the scripts in `testscripts/video`, which test a video stream's state machine.
+//!
+//! The interpreter plays the producers' connections, which upload fragments in parts. After each
+//! line it checks that both the deltas and a scan rebuild the same state, and restarts the machine.
+//! The verbs are:
 //!
 //!     configure version=1 retention=1h [bytes=100]
 //!     begin A [since=TIME]                 connection A opens a fragment
@@ -32,7 +36,7 @@ pub(crate) struct Script {
     machine: Machine,
     now: u64,
     connections: BTreeMap<String, Connection>,
-    /// The sum of all deltas.
+    /// The rows that all deltas so far add up to.
     saved: BTreeMap<Bytes, Bytes>,
 }
 

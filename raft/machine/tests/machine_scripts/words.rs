@@ -1,4 +1,7 @@
-//! The small language of the stories: words, `name=value` pairs and spans of time.
+//! The parser for the scripts' input lines, and the helpers that all interpreters share.
+//!
+//! A line has an optional time, a verb, and arguments: plain words or `name=value` pairs. The
+//! helpers apply one command to a machine, and restart a machine from its rows.
 
 use bytes::Bytes;
 use raft_machine::Machine;
@@ -12,7 +15,7 @@ pub(crate) struct Line<'a> {
 }
 
 impl<'a> Line<'a> {
-    /// Takes a line apart; `now` is moved to the time it names.
+    /// Parses a line. If it starts with `at TIME`, this also sets `now`.
     pub(crate) fn parse(line: &'a str, now: &mut u64) -> Line<'a> {
         let mut words = line.split_whitespace().peekable();
         if words.next_if_eq(&"at").is_some() {
@@ -37,7 +40,7 @@ impl<'a> Line<'a> {
         self.value(name).map(number)
     }
 
-    /// The idempotency key of `call=`, spread over 16 bytes.
+    /// The idempotency key named by `call=`, padded to 16 bytes.
     pub(crate) fn invocation(&self) -> Bytes {
         self.value("call").map(invocation).unwrap_or_default()
     }
@@ -71,12 +74,12 @@ pub(crate) fn apply(machine: &mut Machine, now_ms: u64, command: impl Into<Bytes
     replies.expect("one reply for one command")
 }
 
-/// A batch of one command. The seed follows from the time: stories do not show ids as they are.
+/// A batch of one command. The seed is derived from the time, because scripts never show raw ids.
 pub(crate) fn batch(now_ms: u64, command: impl Into<Bytes>) -> Batch {
     Batch { now_ms, seed: now_ms ^ 0x5eed, commands: vec![command.into()] }
 }
 
-/// The machine as its rows bring it back.
+/// Rebuilds a machine from its rows, as a restart does, and checks that nothing changed.
 pub(crate) fn reload(machine: &Machine) -> Machine {
     let rows = machine.rows().into_iter().map(|row| (row.key, row.value.encode()));
     let loaded = Machine::load(machine.kind(), rows).expect("its own rows can be loaded");

@@ -1,5 +1,7 @@
-//! Stories of the catalog. Queues belong to account 1 in region r unless written
-//! `account/region/name`.
+//! Interprets the scripts in `testscripts/catalog`, which test the catalog's state machine.
+//!
+//! Each input line becomes a command or a query, and its result becomes the expected output. Queues
+//! belong to account 1 in region r, unless they are written `account/region/name`. The verbs are:
 //!
 //!     node 1 [disk=a] [zone=z] [peer=host:1] [runs=0.2.0+level.2]
 //!     create NAME [partitions=1] [replicas=3] [there=1,2] [quota=5] [Attribute=value …] [call=KEY]
@@ -119,7 +121,7 @@ impl Script {
         told.collect()
     }
 
-    /// The answer to a line that is no command to the catalog.
+    /// Executes a query or a test action. Returns `None` if the line is an ordinary command.
     fn told(&mut self, line: &Line) -> Option<Vec<String>> {
         Some(match line.verb {
             "closings" => self.closings(),

@@ -1,4 +1,7 @@
-//! The commands that lines stand for.
+//! Turns the input lines of a catalog script into catalog commands.
+//!
+//! Omitted arguments get defaults, so that a script shows only what matters to it. `mod.rs` lists
+//! the verbs and their arguments.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +19,7 @@ use raft_machine::command::move_tasks::{CancelMoveTask, MovePart, ReportMoveTask
 
 use crate::words::{Line, number};
 
-/// Commands about nodes, and about where groups live.
+/// Builds a command about nodes or placement. Returns `None` for other verbs.
 pub(super) fn cluster_op(line: &Line) -> Option<CatalogOp> {
     Some(match line.verb {
         "node" => node(line),
@@ -58,7 +61,7 @@ pub(super) fn cluster_op(line: &Line) -> Option<CatalogOp> {
     })
 }
 
-/// Commands about queues.
+/// Builds a command about a queue, or a transaction. Panics on an unknown verb.
 pub(super) fn queue_op(line: &Line) -> CatalogOp {
     match line.verb {
         "create" => create(line),
@@ -138,7 +141,7 @@ pub(super) fn attributes(line: &Line) -> BTreeMap<String, String> {
     pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
 }
 
-/// The words after the queue's name, but for `max=` and `call=`.
+/// The words after the queue's name, except `max=` and `call=`.
 fn rest<'a>(line: &'a Line) -> impl Iterator<Item = &'a str> {
     let words = line.words().iter().skip(1).copied();
     words.filter(|word| !word.starts_with("max=") && !word.starts_with("call="))

@@ -1,4 +1,7 @@
-//! What stories show of the catalog's answers.
+//! Formats the catalog's answers as the one-line outputs that the scripts expect.
+//!
+//! The files in `testscripts/catalog` contain this text. So a change of format here means rewriting
+//! them, while a change to the records' Rust types does not.
 
 use raft_machine::command::catalog::{CatalogAnswer, RejectionReason, ResourceRecord};
 use raft_machine::command::move_tasks::MoveTask;

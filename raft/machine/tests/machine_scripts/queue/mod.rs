@@ -1,6 +1,8 @@
-//! Stories of a queue partition.
+//! Interprets the scripts in `testscripts/queue`, which test one queue partition's state machine.
 //!
-//! Messages are shown as `#sequence.delivery "body" mID`, where ids are numbered as they turn up.
+//! Each input line becomes a command or a query, and its result becomes the expected output. A
+//! message is shown as `#sequence.delivery "body" mID`. Ids are numbered in order of appearance, so
+//! that scripts do not depend on random values. The verbs are:
 //!
 //!     configure version=1 [fifo] [by-group] [retention=4d] [delay=5s]
 //!     send body=a [group=g] [dedup=d] [delay=5s] [+ body=b …] [call=KEY]
@@ -9,7 +11,7 @@
 //!     outbox                           number, sequence, target
 //!     acknowledge 7 up-to=3 [returned]
 //!     accept origin=7 1=a 2=b [group=g] [sent=1000] [received=1000] [new] [published]
-//!     move 9 [1=7 2=7] [close]             task, and of each message sequence and target
+//!     move 9 [1=7 2=7] [close]             the task, then sequence=target for each message
 //!     select redrive 1=7 2 [edit=BYTES] [dry] [call=KEY]    or delete or release; 7 is a target
 //!     progress 9                           of a move task, and what it could move now
 //!     delete 1.1 2.1 [call=KEY]            receipts: sequence.delivery
@@ -20,7 +22,7 @@
 //!     fill N                               sends N messages and receives them all for 1 h
 //!     many N [group=g] [delay=5s]          sends N messages with one command
 //!     expire                               a leader's tick
-//!     figures                              what is too old and still held, and since when the oldest other one is there
+//!     stats                                expired messages still held; the oldest send time
 //!     look                                 counts, what is visible, the next change
 //!     config, level, knows KEY, knows-attempt ID, oldest, restart, garbage
 
@@ -47,7 +49,7 @@ use ops::{many, op};
 pub(crate) struct Script {
     machine: Machine,
     now: u64,
-    /// The numbers of message ids, in the order in which they turned up.
+    /// The number of each message id, in order of appearance.
     ids: BTreeMap<Bytes, usize>,
 }
 
@@ -179,7 +181,7 @@ impl Script {
         )
     }
 
-    /// Brings `count` messages in flight, a multiple of ten.
+    /// Sends and receives `count` messages, a multiple of ten, so that they are in flight.
     fn fill(&mut self, count: u64) {
         let entries = vec![SendEntry { body: "x".into(), ..SendEntry::default() }; 10];
         let receive = Receive { max: 10, visibility_ms: span("1h"), ..Receive::default() };
@@ -191,7 +193,7 @@ impl Script {
         self.machine.apply(&Batch { now_ms: self.now, seed: 1, commands });
     }
 
-    /// The answer to a line that is no command to the queue.
+    /// Executes a query or a test action. Returns `None` if the line is an ordinary command.
     fn told(&mut self, line: &Line) -> Option<Vec<String>> {
         Some(match line.verb {
             "many" => {

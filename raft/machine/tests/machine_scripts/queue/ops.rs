@@ -1,4 +1,7 @@
-//! The commands that lines stand for.
+//! Turns the input lines of a queue script into commands for a queue partition.
+//!
+//! Omitted arguments get defaults, so that a script shows only what matters to it. `mod.rs` lists
+//! the verbs and their arguments.
 
 use bytes::Bytes;
 use raft_machine::command::queue::{
@@ -61,7 +64,7 @@ pub(super) fn op(line: &Line) -> QueueOp {
     }
 }
 
-/// Numbers with commas between them.
+/// Parses a comma-separated list of numbers.
 fn numbers(text: Option<&str>) -> Vec<u64> {
     let numbers = text.into_iter().flat_map(|text| text.split(','));
     numbers.map(number).collect()
@@ -96,7 +99,7 @@ fn accept(line: &Line) -> QueueOp {
     let numbers = pairs.filter_map(|(name, body)| Some((name.parse().ok()?, body)));
     let messages = numbers.map(|(number, body): (u64, &str)| Incoming {
         number,
-        // A version 4 UUID of the body's letters.
+        // The id is a version 4 UUID made from the body's bytes.
         message_id: uuid(body),
         body: body.to_owned().into(),
         attributes: Bytes::new(),
