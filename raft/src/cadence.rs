@@ -1,7 +1,8 @@
-//! Aligns a node's periodic work with its heartbeats.
+//! Aligns a node's periodic timers with its heartbeats.
 //!
-//! On an idle node, waking a thread costs more than the work itself. Aligned timers wake it once,
-//! and their calls share a message with the heartbeat.
+//! On an idle node, waking a thread costs more than the work itself. A [`Cadence`] is the series of
+//! moments at which the node sends heartbeats. Timers that fire at these moments wake the thread
+//! once, and their calls to other nodes share a message with the heartbeat.
 
 use std::time::Duration;
 
@@ -15,7 +16,7 @@ pub struct Cadence {
 }
 
 impl Cadence {
-    /// The first beat is now.
+    /// Creates a cadence whose first beat is now.
     pub(crate) fn new(spacing: Duration) -> Cadence {
         let first = Instant::now();
         Cadence { first, spacing }
@@ -26,7 +27,8 @@ impl Cadence {
         self.spacing
     }
 
-    /// Every few of these beats: as few as leave no gap above `gap_max`, or else all.
+    /// Returns the cadence of every n-th beat, with the largest n whose gap is at most `gap_max`.
+    /// The smallest n is 1.
     #[must_use]
     pub(crate) fn thinned(self, gap_max: Duration) -> Cadence {
         let beats = gap_max.as_nanos() / self.spacing.as_nanos().max(1);
@@ -51,14 +53,14 @@ impl Cadence {
         if beat > now { beat } else { now + wait }
     }
 
-    /// A timer that ticks at once, and then every `period` on average. Ticks fall on beats, unless
-    /// beats are further apart.
+    /// Returns a timer that ticks at once, and then every `period` on average. Ticks fall on beats,
+    /// unless `period` is shorter than the spacing of the beats.
     pub fn every(self, period: Duration) -> Ticks {
         Ticks { cadence: self, period, due: Instant::now() }
     }
 }
 
-/// See [`Cadence::every`].
+/// A periodic timer that fires on the beats of a cadence. [`Cadence::every`] creates it.
 pub struct Ticks {
     cadence: Cadence,
     period: Duration,
@@ -66,7 +68,7 @@ pub struct Ticks {
 }
 
 impl Ticks {
-    /// Waits for the next tick. Ticks that were missed count as one. It is safe to cancel.
+    /// Waits for the next tick. Several missed ticks count as one. The future is safe to cancel.
     pub async fn tick(&mut self) {
         let is_on_beats = self.period >= self.cadence.spacing;
         let at = match is_on_beats {
@@ -74,7 +76,7 @@ impl Ticks {
             false => self.due,
         };
         tokio::time::sleep_until(at).await;
-        // Some callers count ticks as time: after a late tick, a whole period passes.
+        // Some callers measure time by counting ticks, so a whole period must follow a late tick.
         let from = match is_on_beats && at.elapsed() >= self.cadence.spacing {
             true => self.cadence.next(),
             false => self.due.max(Instant::now()),
@@ -87,7 +89,8 @@ impl Ticks {
 mod tests {
     use super::*;
 
-    /// When a timer ticks that is made 40 ms after the first beat, in ms. Work follows each tick.
+    /// Returns the tick times in ms of a timer that starts 40 ms after the first beat. The caller
+    /// works for the next of `work_ms` after each tick.
     async fn ticks(period_ms: u64, work_ms: &[u64]) -> Vec<u128> {
         let cadence = Cadence::new(Duration::from_millis(150));
         tokio::time::sleep(Duration::from_millis(40)).await;

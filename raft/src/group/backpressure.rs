@@ -1,21 +1,24 @@
-//! Backpressure from nodes that are short of disk or memory (`shortages.rs`). A full node costs a
-//! group no more than a dead one.
+//! Decides what a leader does when a node of its group is short of disk or memory.
 //!
-//! - The group grows while a majority of its voters keeps up and has room.
+//! Nodes report their shortages (`shortages.rs`). A node is *full* if none of its replicas may
+//! grow. The aim is that a full node harms a group no more than a dead node does.
+//!
+//! - The group accepts new data while a majority of its voters keeps up and has space.
 //! - The leader then withholds entries and snapshots from a full follower. Heartbeats continue, so
 //!   the follower knows where to forward requests.
-//! - A full follower still gets a catch-up that shrinks its replica. If only a snapshot fits, the
-//!   leader purges its log.
-//! - A follower that is short of memory gets the rest of an unused group, which can then be parked.
-//!   It also catches up when many of its cached replies have expired. Only entries drop them.
-//! - Without such a majority the group does not grow. Full followers then get its entries again,
-//!   because deletes need them.
-//! - A leader cannot fall behind, so a full one gives up its leadership.
-//! - A group of bulk data stops as soon as one voter has no room for it. That voter would otherwise
-//!   keep receiving it until the node is full.
+//! - A full follower may still catch up if that shrinks its replica. If only a snapshot fits on its
+//!   disk, the leader purges its log, which makes openraft send one.
+//! - A follower that lacks only memory gets the last entries of an unused group, which can then be
+//!   parked. It also catches up when many of its cached replies have expired, because only applying
+//!   entries drops them.
+//! - Without such a majority, the group rejects new data. Full followers then get entries again,
+//!   because deletes need their acknowledgements to commit.
+//! - A leader cannot fall behind, so a full leader gives up its leadership.
+//! - A group of bulk data stops growing as soon as one voter has no space for it. That voter would
+//!   otherwise keep receiving the data until its node is full.
 //!
-//! The catalog is never held back: it is small, and it deletes whole resources. All of this only
-//! delays messages, so wrong reports cannot harm Raft's safety.
+//! The catalog is never held back, because it is small and is needed to delete resources. These
+//! rules only delay messages, so a wrong report cannot harm Raft's safety.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -36,28 +39,31 @@ use crate::peers::{Peers, pb};
 use crate::types::{GroupId, LogIndex, NodeId};
 use crate::wal::{GroupLog, LogSpace};
 
-/// A node that is short of memory still accepts this much for each group that can then be parked.
+/// A follower that lacks only memory still accepts this many bytes, if the group can then be
+/// parked.
 const BEFORE_PARKING_BYTES_MAX: u64 = 64 << 10;
-/// It also catches up to drop this much of its cached replies, if that is an eighth of them.
+/// Such a follower also catches up to drop this many bytes of expired replies, or an eighth of its
+/// cached replies if that is more.
 const EXPIRED_BYTES_MIN: u64 = 64 << 10;
-/// A follower tries a snapshot of this size without a check for room.
+/// A snapshot for a full follower is assumed to add at least this many bytes, unless the whole
+/// state is smaller.
 const UNCHECKED_BYTES: u64 = 8 << 20;
-/// A follower may lack an entry for this long. It is far more than a sync on a busy disk, or the
-/// delay of thrifty replication.
+/// A follower that lacks an entry for longer counts as lagging. The limit is far above a sync on a
+/// busy disk, and above the delay of thrifty replication.
 const LAG_MAX: Duration = Duration::from_secs(3);
 
 /// Whether a leader may propose a command that adds bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Growth {
-    /// It may.
+    /// A majority of the voters has space.
     Allowed,
-    /// This node is full, but a majority has room. One of those nodes is about to lead.
+    /// This node is full, but a majority has space. One of those nodes is about to take over.
     UnderAnotherLeader,
-    /// No majority has room.
+    /// The group must not grow now, usually because no majority has space.
     Throttled,
 }
 
-/// What a replica holds.
+/// The bytes of a replica's stored data and of its cached replies.
 #[derive(Clone, Copy)]
 pub(super) struct ReplicaSize {
     pub(super) stored_bytes: u64,
@@ -80,7 +86,7 @@ impl ReplicaSize {
     }
 }
 
-/// One group's view of the shortages.
+/// Applies the nodes' shortages to the replication of one group.
 pub(super) struct Backpressure {
     group: GroupId,
     shortages: Shortages,
@@ -93,7 +99,8 @@ pub(super) struct Backpressure {
     /// The size of each full follower's replica and the end of its log, from its last reply.
     followers: Mutex<BTreeMap<NodeId, (ReplicaSize, LogIndex)>>,
     laggards: Mutex<Laggards>,
-    /// A full follower needs a snapshot, which openraft sends only in place of purged entries.
+    /// Set if a full follower needs a snapshot, which openraft sends only in place of purged
+    /// entries.
     wants_purge: AtomicBool,
     /// The end of the log at the last attempt to park the group.
     parking_end: AtomicU64,
@@ -124,7 +131,7 @@ impl Backpressure {
         self.metrics.get_or_init(|| raft.metrics());
     }
 
-    /// Whether this node's log takes entries of `bytes` for this group.
+    /// Whether this node's WAL has space for `bytes` of this group's entries.
     pub(super) fn log_takes(&self, bytes: usize) -> bool {
         self.group == GroupId::CATALOG || self.log.has_space_for(bytes as u64)
     }
@@ -135,7 +142,7 @@ impl Backpressure {
         is_full.then(|| self.replica.read(ReplicaSize::of))
     }
 
-    /// Records a follower's [`Backpressure::size_if_full`].
+    /// Records the size that a full follower reports in its reply, or that it is no longer full.
     pub(super) fn note_reply(&self, follower: NodeId, reply: &pb::AppendReply) {
         let mut known = self.followers.lock();
         match reply.bytes_if_full {
@@ -147,7 +154,7 @@ impl Backpressure {
         };
     }
 
-    /// Whether a follower must not be sent the entries from `first` on now.
+    /// Whether the entries from `first` on must be withheld from a follower for now.
     pub(super) fn holds_back_entries(&self, follower: NodeId, first: LogIndex) -> bool {
         let Some(mut catch_up) = self.catch_up(follower) else {
             return false;
@@ -163,7 +170,7 @@ impl Backpressure {
         catch_up.waits()
     }
 
-    /// Whether a follower must not be sent a snapshot now.
+    /// Whether a snapshot must be withheld from a follower for now.
     pub(super) fn holds_back_snapshot(&self, follower: NodeId) -> bool {
         self.catch_up(follower).is_some_and(|catch_up| catch_up.only_lacking().waits())
     }
@@ -173,12 +180,13 @@ impl Backpressure {
         self.wants_purge.swap(false, Ordering::Relaxed)
     }
 
-    /// Notes that the group is unused, and is to be parked unless its log grows.
+    /// Records that the group is unused, and will be parked unless its log grows.
     pub(super) fn note_parking(&self) {
         self.parking_end.store(self.log.range().end, Ordering::Relaxed);
     }
 
-    /// A follower's catch-up by snapshot, or `None` if nothing is held back from it.
+    /// Describes a follower's catch-up by snapshot. Returns `None` if the follower is not full, or
+    /// if the group is the catalog.
     fn catch_up(&self, follower: NodeId) -> Option<CatchUp> {
         let free_bytes = self.shortages.free_bytes_if_full(follower);
         let free_bytes = free_bytes.filter(|_| self.group != GroupId::CATALOG)?;
@@ -202,8 +210,8 @@ impl Backpressure {
         self.has_majority(|node| !self.shortages.is_full(node))
     }
 
-    /// Whether the voters that keep up and have room are a majority, in both halves of a joint
-    /// configuration.
+    /// Whether the reachable voters that keep up and have space are a majority, in both halves of a
+    /// joint configuration.
     fn has_majority(&self, has_room: impl Fn(NodeId) -> bool) -> bool {
         let Some(metrics) = self.metrics.get() else {
             return false;
@@ -235,7 +243,8 @@ impl Group {
     /// Whether this leader may propose commands that [add bytes](Machine::adds_bytes).
     pub fn growth(&self) -> Growth {
         if self.deps.env.clock.is_held() {
-            // New data would get the time of the backup, and expire early.
+            // The clock is held after a restore. New data would get the backup's time, and expire
+            // early.
             return Growth::Throttled;
         }
         let shortages = &self.deps.shortages;
@@ -255,7 +264,7 @@ impl Group {
         }
     }
 
-    /// Whether a node is too full to be given the leadership.
+    /// Whether a node is full, and so must not be given the leadership.
     pub fn is_full_on(&self, node: NodeId) -> bool {
         self.deps.shortages.is_full(node)
     }
@@ -265,7 +274,7 @@ impl Group {
         self.deps.shortages.free(node)
     }
 
-    /// Whether this node is full, and the group would get further if `other` led it.
+    /// Whether this node is full, and the group could accept more commands if `other` led it.
     pub fn has_more_room_on(&self, other: NodeId) -> bool {
         let free_bytes = |node| self.deps.shortages.free_bytes_if_full(node);
         match (free_bytes(self.me), free_bytes(other)) {
@@ -275,16 +284,16 @@ impl Group {
         }
     }
 
-    /// Whether this node's log takes no entry at all, not even the catalog's.
+    /// Whether this node's WAL accepts no entry at all, not even the catalog's.
     pub fn is_log_stalled(&self) -> bool {
         self.deps.wal.space() == LogSpace::Full
     }
 }
 
-/// The facts that decide whether a full follower is sent anything. Sizes are in bytes.
+/// The inputs to the decision whether a full follower may catch up. Sizes are in bytes.
 #[derive(Clone, Copy)]
 pub(super) struct CatchUp {
-    /// The size of the catch-up.
+    /// The bytes of the entries or the snapshot that the follower would be sent.
     pub(super) bytes: u64,
     pub(super) free_bytes: u64,
     pub(super) leader_bytes: u64,
@@ -303,7 +312,7 @@ impl CatchUp {
         // Entries are written twice: to the log, and to a checkpoint. A catch-up that stopped
         // halfway would leave no room for the checkpoint that frees space.
         let fits = self.bytes.saturating_mul(2) <= self.free_bytes;
-        // The reply to the first message tells the follower's size.
+        // An unknown size counts as shrinking, because only a reply can report the size.
         let shrinks = self.follower_bytes.is_none_or(|bytes| self.leader_bytes < bytes);
         // An empty group can be parked, which frees memory, once all replicas have caught up.
         let is_empty = self.leader_bytes == 0;
@@ -316,8 +325,8 @@ impl CatchUp {
         CatchUp { bytes: self.leader_bytes, ..self }
     }
 
-    /// The least that a snapshot takes if the follower keeps its payloads. The follower learns the
-    /// real size, and checks it (`snapshot/room.rs`).
+    /// The smallest catch-up by snapshot, in which the follower keeps its payloads. The follower
+    /// learns the real size during the transfer, and checks it (`snapshot/room.rs`).
     fn only_lacking(self) -> CatchUp {
         let grown = self.leader_bytes.saturating_sub(self.follower_bytes.unwrap_or(0));
         CatchUp { bytes: grown.max(UNCHECKED_BYTES).min(self.leader_bytes), ..self }
@@ -343,8 +352,8 @@ struct Awaited {
 }
 
 impl Laggards {
-    /// Whether a follower keeps up that has `matched` entries of the leader's `end`. Its time runs
-    /// from the first check that finds it behind.
+    /// Whether a follower that has `matched` of the leader's `end` entries keeps up. Its lag is
+    /// timed from the first check that finds it behind.
     fn keeps_up(&mut self, node: NodeId, term: u64, matched: u64, end: u64) -> bool {
         if matched >= end {
             self.0.remove(&node);

@@ -1,9 +1,11 @@
-//! Collects the changes for a checkpoint.
+//! Collects the rows that changed since the last checkpoint, without blocking the replica.
 //!
-//! A burst can change several hundred thousand rows. They are taken in portions, with entries
-//! applied in between. The last portion is the cut.
+//! A checkpoint is written as a *delta*: the changed rows. A burst can change several hundred
+//! thousand rows, and taking them all under the state's lock would delay new entries. So they are
+//! taken in portions, with entries applied in between. The last portion fixes the log index that
+//! the checkpoint covers.
 //!
-//! If the disk is full, the changes are kept for the next attempt. If they are too large, that
+//! If the disk is full, the delta is kept for the next attempt. If it is too large to keep, that
 //! attempt writes the whole state.
 
 use std::io;
@@ -15,14 +17,14 @@ use crate::env::Io;
 use crate::feature_level::Level;
 use crate::machine::Delta;
 
-/// Rows taken per hold of the state's lock: about a millisecond.
+/// The rows that are taken each time the state is locked. That takes about a millisecond.
 const PORTION_ROWS: usize = 4096;
-/// Larger changes are not kept. On a nearly full disk a checkpoint is due every 4 MiB, so this
-/// outlasts the attempts before admission stops clients. Most of it is payloads that are in memory
-/// anyway.
+/// A larger delta is not kept after a failed write. On a nearly full disk a checkpoint is due every
+/// 4 MiB, so admission control stops clients before this limit is reached. Most of a delta consists
+/// of payloads that are in memory anyway.
 const KEPT_BYTES_MAX: usize = 64 << 20;
 
-/// The changes for a checkpoint to write.
+/// The delta of one checkpoint, with the metadata and feature level of the state that it leads to.
 pub(super) struct Changes {
     pub(super) meta: SnapshotMeta,
     pub(super) level: Level,
@@ -31,14 +33,16 @@ pub(super) struct Changes {
     pub(super) copy: Unwritten,
 }
 
-/// Takes the changes, preceded by any unwritten ones. No other cut may run meanwhile.
+/// Takes the changed rows, and merges them onto the `kept` delta of a failed attempt. No other
+/// delta may be taken meanwhile.
 pub(super) async fn changes(
     replica: &Replica,
     io: &Io,
     kept: Option<Delta>,
 ) -> io::Result<Changes> {
     let mut portions: Vec<Delta> = kept.into_iter().collect();
-    // A snapshot transfer follows whole cuts. One that starts later includes the earlier portions.
+    // A running snapshot transfer must see every change, and portions bypass it. A transfer that
+    // starts later reads the earlier portions as part of the state.
     let take = || {
         replica.update(None, |s| match replica.senders().is_empty() {
             true => s.machine.cut_some(PORTION_ROWS),
@@ -60,13 +64,13 @@ pub(super) async fn changes(
     Ok(Changes { meta, level, delta, copy })
 }
 
-/// Changes from before the last cut that no checkpoint has.
+/// Changes that were taken from the machine, but are in no checkpoint yet.
 #[derive(Default)]
 pub(super) enum Unwritten {
-    /// There are none.
+    /// The last checkpoint has all changes that were taken.
     #[default]
     Nothing,
-    /// The changes of cuts before the last one.
+    /// The delta of checkpoints that could not be written.
     Kept(Delta),
     /// The changes were dropped, so the next checkpoint must be a whole one.
     Lost,
@@ -78,8 +82,8 @@ impl Unwritten {
         std::mem::replace(self, Unwritten::Lost)
     }
 
-    /// A copy of a delta for [`Unwritten::Kept`], made before it is written. It shares all that is
-    /// large. None if it is too much to keep.
+    /// Copies a delta before it is written, in case the write fails. The copy shares all large
+    /// buffers. Returns `Lost` if the delta is too large to keep.
     pub(super) fn copy(delta: &Delta) -> Unwritten {
         match delta.memory_bytes() <= KEPT_BYTES_MAX {
             true => Unwritten::Kept(delta.clone()),

@@ -1,16 +1,16 @@
 //! Keeps time moving in a group whose clock is ahead of the cluster's.
 //!
-//! A machine's time never goes back. If a leader once stamped a time 400 days ahead, the group's
-//! time would stand still for 400 days. No visibility timeout or delay would end, and nothing would
-//! expire.
+//! A leader stamps each entry with the time that the cluster agrees on, and a machine's time never
+//! goes back. Suppose that a leader once stamped a time 400 days ahead. The group's time would then
+//! stand still for 400 days: no visibility timeout or delay would end, and nothing would expire.
 //!
 //! So a group that is more than [`AHEAD_MS_MAX`] ahead advances from its own time, at the rate of
-//! the monotonic clock. Only the stamps differ, so replicas stay identical. Nothing expires early:
-//! between two stamps, time advances by no more than has really passed, or to the cluster's time.
+//! the monotonic clock. Only the stamps change, so replicas stay identical. Nothing expires early:
+//! between two stamps, time advances by at most the real interval, or up to the cluster's time.
 //!
-//! Every replica tracks this, so it survives a change of leader. A restarted replica resumes at the
-//! last stamp, which can only lengthen a wait. A group that is only slightly ahead waits for the
-//! cluster's time.
+//! Every replica tracks this time, so it survives a change of leader. A restarted replica resumes
+//! at the last stamp, which can only lengthen a wait. A group that is only slightly ahead waits for
+//! the cluster's time to catch up.
 
 use std::time::Duration;
 
@@ -22,11 +22,11 @@ use crate::env::Env;
 use crate::machine::Machine;
 use crate::types::Millis;
 
-/// A group that is ahead of the agreed time by at most this waits for it, in milliseconds. Twice
-/// what the clocks of two nodes that use the agreed time can differ by.
+/// A group that is at most this far ahead waits for the cluster's time. The limit is twice the
+/// largest difference between the clocks of two nodes that use that time.
 pub(crate) const AHEAD_MS_MAX: u64 = 60_000;
 
-/// Keeps the time of a group that is ahead.
+/// The clock of a group that is far ahead of the cluster's time.
 #[derive(Default)]
 pub(super) struct SkewedClock(Mutex<Option<Since>>);
 
@@ -85,8 +85,8 @@ impl Group {
         clock.is_held() || machine.now() > clock.now().after(Millis(AHEAD_MS_MAX))
     }
 
-    /// The group's current time: the cluster's, unless the group is ahead. 0 while it is unknown,
-    /// so that nothing is due.
+    /// Returns the group's current time, which is the cluster's unless the group is ahead. It is 0
+    /// while the cluster's time is unknown, so that nothing becomes due.
     pub fn time(&self, machine: &Machine) -> Millis {
         let env = &self.deps.env;
         match env.clock.stamp() {
@@ -122,7 +122,7 @@ mod tests {
         let (pace, ahead) = (SkewedClock::default(), NOW + 400 * DAY);
         assert_eq!(at(&pace, ahead, NOW, 100), ahead);
         assert_eq!(at(&pace, ahead, NOW + 3_000, 103), ahead + 3_000);
-        // Whatever the clocks do.
+        // Jumps of the cluster's time make no difference.
         assert_eq!(at(&pace, ahead, NOW + 300 * DAY, 104), ahead + 4_000);
         assert_eq!(at(&pace, ahead, NOW - 300 * DAY, 105), ahead + 5_000);
         // Another leader stamped a little more, or a little less.
@@ -139,7 +139,7 @@ mod tests {
         assert_eq!(at(&pace, ahead, agreed, 101), agreed);
         assert_eq!(at(&pace, agreed, NOW, 101), agreed);
         assert_eq!(at(&pace, agreed, NOW, 102), agreed + 1_000);
-        // One that is about to end stays within bounds.
+        // A time at the end of the range does not overflow.
         assert_eq!(at(&pace, u64::MAX, NOW, 103), u64::MAX);
         assert_eq!(at(&pace, u64::MAX, NOW, 104), u64::MAX);
     }

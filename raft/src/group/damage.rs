@@ -1,4 +1,9 @@
-//! What a closed replica lacks, and which replicas may have lost the end of their logs.
+//! Describes what a damaged replica has lost, and tracks the replicas whose logs are in doubt.
+//!
+//! A replica that lacks acknowledged data stays closed until a peer provides it (`open/repair.rs`).
+//! [`ReplicaDamage`] lists what is missing, for the operator. A log is *in doubt* if its end may be
+//! lost and nothing records what was there. [`LogDoubts`] says which replicas must therefore check
+//! with their peers before they open.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -10,15 +15,15 @@ use parking_lot::Mutex;
 use crate::types::{GroupId, NodeId};
 use crate::wal::Wal;
 
-/// A reason names this many losses.
+/// The text of a quarantine lists at most this many losses.
 const NAMED_MAX: usize = 3;
 
-/// Why a replica stays closed after it has asked the others.
+/// The reason why a replica stays closed after it has asked its peers for the missing data.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Damage {
-    /// The index and the term of its last entry.
+    /// The index and the term of the replica's last entry.
     pub last: (u64, u64),
-    /// What no replica has provided.
+    /// The parts that no other replica has provided.
     pub losses: Vec<Loss>,
     /// The replicas that did not answer, and may have a copy.
     pub silent: Vec<NodeId>,
@@ -33,12 +38,12 @@ pub enum Loss {
     Payloads(Range<u64>),
     /// The checkpoint that covered these entries, which the log has purged.
     Checkpoint(Range<u64>),
-    /// Perhaps the last entries or the last vote: the log is in doubt.
+    /// The log is in doubt, so its last entries or its last vote may be lost.
     End,
 }
 
 impl Loss {
-    /// One loss for each run of consecutive numbers.
+    /// Groups `numbers` into one loss for each run of consecutive numbers.
     pub(super) fn runs(
         numbers: &[u64],
         loss: fn(Range<u64>) -> Loss,
@@ -61,7 +66,8 @@ impl fmt::Display for Loss {
 }
 
 impl Damage {
-    /// Says what a replica of `group` waits for, and names the way out.
+    /// Returns a text for the operator: what the replica lacks, and the command that accepts the
+    /// loss.
     pub(crate) fn reason(&self, group: GroupId) -> String {
         let mut losses: Vec<_> = self.losses.iter().take(NAMED_MAX).map(Loss::to_string).collect();
         losses.extend((self.losses.len() > NAMED_MAX).then(|| "more".to_owned()));
@@ -81,12 +87,12 @@ impl Damage {
     }
 }
 
-/// The replicas that may have lost votes or entries with the end of the node's log. Each asks the
-/// others before it opens (`open/repair.rs`). Clones share it.
+/// The replicas that may have lost votes or entries together with the end of the node's WAL. Each
+/// queries its peers before it opens (`open/repair.rs`). Clones share the set.
 #[derive(Clone)]
 pub(crate) struct Doubts {
     wal: Wal,
-    /// `None` until the groups of this node are known, and then all are in doubt.
+    /// `None` until this node's groups are known. Until then, every group counts as in doubt.
     left: Arc<Mutex<Option<BTreeSet<GroupId>>>>,
 }
 
@@ -101,7 +107,7 @@ impl Doubts {
             && self.wal.find(group).is_none_or(|log| log.is_in_doubt())
     }
 
-    /// Only these groups are still in doubt.
+    /// Records that only `groups` are still in doubt.
     pub(crate) fn narrow(&self, groups: &[GroupId]) {
         *self.left.lock() = Some(groups.iter().copied().collect());
     }

@@ -1,5 +1,8 @@
-//! Dirty flags for the node's heartbeat task (`groups/heartbeats.rs`). It visits only flagged
-//! replicas, so thousands of quiet ones cost nothing.
+//! Dirty flags that tell the node's heartbeat task which replicas to check.
+//!
+//! One task sends Raft heartbeats and starts elections for all groups (`groups/heartbeats.rs`). A
+//! replica is *dirty* if it may need either, for example after a message or an election. The task
+//! usually visits only dirty replicas, so thousands of quiet ones cost almost nothing.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -8,12 +11,12 @@ use parking_lot::Mutex;
 
 use crate::types::GroupId;
 
-/// The dirty replicas of a node. Clones share it.
+/// The dirty replicas of a node. Clones share the list.
 #[derive(Clone, Default)]
 pub(crate) struct DirtyGroups(Arc<Mutex<Vec<GroupId>>>);
 
 impl DirtyGroups {
-    /// Marks a replica as dirty, or as removed.
+    /// Adds a replica that is dirty, or that was opened or closed.
     pub(crate) fn add(&self, group: GroupId) {
         self.0.lock().push(group);
     }
@@ -23,7 +26,7 @@ impl DirtyGroups {
         std::mem::take(&mut *self.0.lock())
     }
 
-    /// Lists them without taking them.
+    /// Lists the dirty replicas, and leaves them marked.
     pub(crate) fn list(&self) -> Vec<GroupId> {
         self.0.lock().clone()
     }

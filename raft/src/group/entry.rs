@@ -1,7 +1,8 @@
-//! The encoding of log entries, votes and log ids.
+//! Encodes log entries, votes and log ids as protobuf messages.
 //!
-//! The WAL and the peer transport carry the same bytes, so an entry is encoded once. Decoding does
-//! not copy the payload. Tags are permanent.
+//! The WAL stores opaque bytes, so openraft's types need a stable format. The WAL and the peer
+//! transport carry the same bytes, so an entry is encoded only once. Decoding does not copy the
+//! entry's batch. The tags are on disk, and must never change or be reused.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -28,16 +29,16 @@ pub type CommittedLeaderId = <LeaderId as RaftLeaderId>::Committed;
 
 type LeaderId = <TypeConfig as RaftTypeConfig>::LeaderId;
 
-/// The version of the encoding.
+/// The format version that each encoded entry carries.
 const VERSION: u32 = 2;
 
 /// Bytes that are not a valid entry, vote or log id, or are from a newer version.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum DecodeError {
-    /// The bytes are malformed.
+    /// The bytes are not a valid record.
     #[error("a log record cannot be decoded: {0}")]
     Malformed(String),
-    /// Written by a newer version of this program.
+    /// The entry has a format version that this build does not read.
     #[error("a log entry has version {0}, and this build knows versions up to {VERSION}")]
     Version(u32),
 }
@@ -64,7 +65,7 @@ struct EntryRecord {
     index: u64,
     #[prost(oneof = "PayloadRecord", tags = "4, 5, 6")]
     payload: Option<PayloadRecord>,
-    /// The feature level needed to apply it.
+    /// The feature level that a node needs to apply the entry.
     #[prost(uint32, tag = "7")]
     level: u32,
 }
@@ -85,7 +86,7 @@ const NORMAL_KEY: u8 = 5 << 3 | 2;
 #[derive(Clone, PartialEq, Message)]
 struct BlankRecord {}
 
-/// Public because snapshots and checkpoint headers carry memberships, too.
+/// The encoded members of a group.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct MembershipRecord {
     /// One set of voters, or two while the membership changes.
@@ -110,7 +111,7 @@ struct LogIdRecord {
     term: u64,
     #[prost(uint64, tag = "2")]
     index: u64,
-    /// The log ends here, and its group is parked: `groups/parked.rs`.
+    /// Set if the log ends here and its group is parked (`groups/parked.rs`).
     #[prost(bool, tag = "3")]
     parked: bool,
     /// A summary of the parked group's messages.
@@ -131,7 +132,7 @@ struct VoteRecord {
     committed: bool,
 }
 
-/// Encodes an entry.
+/// Encodes an entry for the WAL or for a peer.
 pub fn encode_entry(entry: &Entry) -> Bytes {
     let payload = match &entry.payload {
         EntryPayload::Normal(payload) => return encode_normal(&entry.log_id, payload),
@@ -144,7 +145,8 @@ pub fn encode_entry(entry: &Entry) -> Bytes {
     Bytes::from(record.encode_to_vec())
 }
 
-/// Encodes the batch in place. Concatenated protobuf messages merge into one.
+/// Encodes the batch directly into the entry's buffer, which saves a copy. This works because
+/// concatenated protobuf messages merge into one.
 fn encode_normal(log_id: &LogId, payload: &Payload) -> Bytes {
     if let Some(encoded) = payload.entry(log_id) {
         return encoded;
@@ -169,7 +171,7 @@ fn head(log_id: &LogId) -> EntryRecord {
 /// Decodes an entry. Its payload shares `bytes`.
 ///
 /// # Errors
-/// `InvalidData` with a [`DecodeError`].
+/// `InvalidData` with a [`EntryDecodeError`].
 pub fn decode_entry(bytes: Bytes) -> io::Result<Entry> {
     let record = EntryRecord::decode(bytes.clone()).map_err(DecodeError::from)?;
     if record.version != VERSION {
@@ -189,12 +191,12 @@ pub fn decode_entry(bytes: Bytes) -> io::Result<Entry> {
     Ok(Entry { log_id, payload })
 }
 
-/// Encodes a log id.
+/// Encodes a log id, for the WAL's purge marks and commit hints.
 pub fn encode_log_id(log_id: &LogId) -> Bytes {
     log_id_record(log_id).encode_to_vec().into()
 }
 
-/// Encodes the last log id of a parked group, with its summary.
+/// Encodes the last log id of a parked group, with a summary of its messages and locks.
 pub(super) fn encode_parked(log_id: &LogId, kept: ParkedMessages, locks: Vec<GroupLock>) -> Bytes {
     let record = LogIdRecord {
         parked: true,
@@ -227,13 +229,13 @@ pub(crate) fn decode_locks(bytes: Bytes) -> Vec<GroupLock> {
     LogIdRecord::decode(bytes).unwrap_or_default().locks
 }
 
-/// Decodes a log id.
+/// Decodes the result of [`encode_log_id`], and ignores any summary of a parked group.
 pub fn decode_log_id(bytes: Bytes) -> Result<LogId, DecodeError> {
     let record = LogIdRecord::decode(bytes)?;
     Ok(LogId::new_term_index(record.term, record.index))
 }
 
-/// Encodes a vote.
+/// Encodes a vote for the WAL.
 pub fn encode_vote(vote: &Vote) -> Bytes {
     let record = VoteRecord {
         term: vote.leader_id.term,
@@ -243,7 +245,7 @@ pub fn encode_vote(vote: &Vote) -> Bytes {
     Bytes::from(record.encode_to_vec())
 }
 
-/// Decodes a vote.
+/// Decodes the result of [`encode_vote`].
 pub(crate) fn decode_vote(bytes: Bytes) -> Result<Vote, DecodeError> {
     let record = VoteRecord::decode(bytes)?;
     let node = NodeId(record.node);
@@ -278,7 +280,7 @@ impl TryFrom<MembershipRecord> for Membership<NodeId, EmptyNode> {
             .into_iter()
             .map(|config| config.voters.into_iter().map(NodeId).collect())
             .collect();
-        // An empty membership is that of a group before its initialisation, which `new` rejects.
+        // A group has no members before its first entry, but `Membership::new` rejects that.
         if configs.is_empty() && nodes.is_empty() {
             return Ok(Membership::default());
         }

@@ -1,16 +1,16 @@
 //! Epochs let a group continue after it has permanently lost its majority.
 //!
-//! An operator chooses a survivor. Its log gets an entry that makes it the only member, in the
-//! first term of a new epoch. It then elects itself, and other replicas join as usual. Anything
-//! that only the lost replicas knew is lost.
+//! An operator chooses a surviving replica. Its log gets an entry that makes it the only member, in
+//! the first term of a new epoch. It then elects itself, and other replicas join as usual. Entries
+//! that only the lost replicas had are gone.
 //!
-//! The epoch is the upper half of the Raft term, so logs, votes, states and messages all carry it.
-//! Ordinary elections count in the lower half.
+//! The epoch is the upper 32 bits of the Raft term, so logs, votes, states and messages all carry
+//! it. Ordinary elections count up the lower 32 bits.
 //!
-//! Old replicas may come back. A replica rejects messages of other epochs and does not reveal its
-//! term. An old replica would otherwise adopt that term and could win an election. The catalog
-//! tells old replicas to stop. In the catalog's own group, the first contact with the new epoch
-//! does: see [`Group::superseded`].
+//! Replicas of the old epoch may come back. So a replica rejects messages of other epochs, and does
+//! not reveal its term. An old replica would otherwise adopt that term, and could win an election.
+//! The catalog tells old replicas to stop. An old replica of the catalog itself stops at its first
+//! contact with the new epoch: see [`Group::superseded`].
 
 use std::collections::BTreeSet;
 use std::io;
@@ -42,10 +42,11 @@ fn first_term(epoch: u64) -> u64 {
     epoch << SHIFT
 }
 
-/// Has a machine skip the numbers that lost entries may have issued, before it applies `entry`.
+/// Raises the machine's counters if `entry` is the first of a new epoch. Lost entries may have
+/// issued numbers, such as message sequences, that must not be issued again.
 ///
-/// Only the log decides this, so all replicas skip at the same index. No write or read of the new
-/// epoch can come first, because the epoch's first entry is the change of members.
+/// Only the log decides this, so all replicas skip at the same index. No read or write of the new
+/// epoch can come earlier, because the epoch's first entry is the membership change.
 pub(super) fn skip_numbers(machine: &mut Machine, before: Option<LogId>, entry: LogId) {
     let before = before.map_or(0, |id| of_term(*id.leader_id));
     let after = of_term(*entry.leader_id);
@@ -54,7 +55,7 @@ pub(super) fn skip_numbers(machine: &mut Machine, before: Option<LogId>, entry: 
     }
 }
 
-/// A message of another epoch.
+/// The error for a message of another epoch.
 #[derive(Debug, thiserror::Error)]
 #[error("the replica of {group} is in epoch {own}, but the message is from epoch {theirs}")]
 struct OtherEpoch {
@@ -63,7 +64,7 @@ struct OtherEpoch {
     theirs: u64,
 }
 
-/// The later epoch that this error reports, if any.
+/// Returns this replica's epoch if `error` rejected a message of an earlier epoch.
 pub(crate) fn superseding(error: &io::Error) -> Option<u64> {
     let other: &OtherEpoch = error.get_ref()?.downcast_ref()?;
     (other.own > other.theirs).then_some(other.own)
@@ -79,14 +80,14 @@ pub(super) fn note(superseded: &watch::Sender<u64>, epoch: u64) {
 }
 
 impl Group {
-    /// Notes the group's epoch as another node reports it.
+    /// Records the group's epoch as another node reports it. A later epoch supersedes this replica.
     pub fn heard_of_epoch(&self, epoch: u64) {
         if self.epoch().is_some_and(|own| own < epoch) {
             note(&self.superseded, epoch);
         }
     }
 
-    /// The epoch of this replica; none as long as it has nothing of the group.
+    /// Returns this replica's epoch, or `None` while it has no vote, entry or state.
     pub fn epoch(&self) -> Option<u64> {
         let (vote, last) = {
             let metrics = self.metrics.borrow_watched();
@@ -98,12 +99,12 @@ impl Group {
         told.max(self.opened_in)
     }
 
-    /// Rejects a term of another epoch, and notes it if it is later.
+    /// Rejects a term of another epoch. A later epoch also supersedes this replica.
     pub(super) fn check_epoch(&self, term: Option<u64>) -> io::Result<()> {
         let Some(theirs) = term.map(of_term) else {
             return Ok(());
         };
-        // The common case. The others need the state's lock.
+        // This common case avoids the state's lock.
         if of_term(self.current_vote().leader_id.term) == theirs {
             return Ok(());
         }
@@ -117,7 +118,7 @@ impl Group {
         Err(io::Error::other(OtherEpoch { group, own, theirs }))
     }
 
-    /// Waits until another replica reports a later epoch without this one, and returns that epoch.
+    /// Waits until a peer reports a later epoch, which excludes this replica. Returns that epoch.
     pub async fn superseded(&self) -> u64 {
         let mut superseded = self.superseded.subscribe();
         loop {
@@ -133,7 +134,7 @@ impl Group {
     }
 }
 
-/// The log of a closed replica, as it is on disk.
+/// The end of a replica's log and its vote, as they are on disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OnDisk {
     /// Index of the last entry, and its term.
@@ -143,7 +144,7 @@ pub struct OnDisk {
 }
 
 impl OnDisk {
-    /// The term of the last entry or of the vote.
+    /// The higher of the last entry's term and the vote's term.
     pub fn term(&self) -> u64 {
         self.last.1.max(self.vote)
     }
@@ -153,7 +154,7 @@ impl OnDisk {
         of_term(self.term())
     }
 
-    /// Whether this epoch was started completely.
+    /// Whether both the first entry and the vote of `epoch`, or of a later one, were written.
     pub(crate) fn has_begun(&self, epoch: u64) -> bool {
         of_term(self.last.1) >= epoch && of_term(self.vote) >= epoch
     }
@@ -166,9 +167,10 @@ pub(crate) async fn on_disk(deps: &GroupDeps, id: GroupId) -> io::Result<Option<
     Ok(last.map(|last| OnDisk { last: (last.index, *last.leader_id), vote }))
 }
 
-/// Durably starts an epoch with this closed replica as the only member. Safe to retry. A damaged
-/// one first gives up what it has lost (`open/accept.rs`). An unused one starts with the entry of
-/// its `founders`.
+/// Durably starts an epoch with this closed replica as the only member. The call is safe to retry.
+///
+/// A damaged replica first accepts its losses (`open/accept.rs`). A replica that was never used
+/// first gets the group's initial entry, which lists the `founders`.
 pub(crate) async fn begin(
     deps: &GroupDeps,
     id: GroupId,
@@ -178,7 +180,7 @@ pub(crate) async fn begin(
 ) -> io::Result<()> {
     if on_disk(deps, id).await?.is_none() {
         let mut log = LogStore::new(deps.wal.group(id), deps.env.io.clone());
-        // A discarded log leaves the checkpoint.
+        // The log may have been discarded while the checkpoint remains.
         let replica = load(deps, id, kind).await.ok().flatten();
         if let Some(applied) = replica.and_then(|replica| replica.view(|s| s.applied)) {
             log.purge(applied).await?;
@@ -216,14 +218,14 @@ pub(crate) async fn begin(
     }
     // The new epoch skips the numbers that a lost end may have issued.
     log.wal().end_doubt()?;
-    // After the entry: a log without it must not seem to be of the new epoch.
+    // The vote comes last, so that a log without the entry never seems to be in the new epoch.
     save_first_vote(&mut log, me, epoch).await?;
     tracing::warn!(group = %id, epoch, from = had.last.0 + 1, "this replica continues as the only member in a new epoch");
     Ok(())
 }
 
-/// Makes the staged rows of a backup the checkpoint of a replica without a log, and starts an epoch
-/// with `voters`. Without a header, the group begins empty.
+/// Turns the staged rows of a backup into the checkpoint of a replica that has no log, and starts
+/// an epoch with `voters`. If `header` is empty, the group starts with an empty state.
 pub(crate) async fn begin_restored(
     deps: &GroupDeps,
     id: GroupId,
@@ -249,8 +251,8 @@ pub(crate) async fn begin_restored(
     save_first_vote(&mut log, deps.peers.me(), epoch).await
 }
 
-/// Completes a start that was interrupted between the entry and the vote. Returns whether there was
-/// one.
+/// Writes the missing vote if a crash interrupted the start of an epoch after its first entry.
+/// Returns whether it did.
 pub(super) async fn finish(
     log: &mut LogStore,
     last: Option<&LogId>,

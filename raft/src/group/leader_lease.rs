@@ -1,10 +1,12 @@
-//! The leader's lease, computed from the followers' acknowledgements.
+//! Computes a leader's lease from the acknowledgements of its followers.
 //!
-//! A follower that answers an append votes for no other node for one lease. It cannot have received
-//! the append before it was sent, so the lease counts from the send time.
+//! While the lease is valid, no other leader can be elected, so the leader may serve reads without
+//! a round trip. A follower that answers an append votes for no other node for one lease period. It
+//! cannot have received the append before it was sent, so the lease counts from the send time. In a
+//! quiet group, the followers' *grants* let node heartbeats renew the lease (`node_liveness`).
 //!
-//! openraft's own lease is unsafe for reads: it credits a late reply to later, unanswered requests
-//! (`tests/openraft_lease.rs`).
+//! openraft's own lease is unsafe for reads, because it credits a late reply to later requests that
+//! are still unanswered (`tests/openraft_lease.rs`).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -31,7 +33,7 @@ struct Acknowledged {
 pub(super) struct Granted {
     /// The liveness epoch of the follower's node.
     pub(super) epoch: u64,
-    /// The number of entries that it knows to be committed.
+    /// The number of entries that the follower knows to be committed.
     pub(super) committed: u64,
 }
 
@@ -39,16 +41,16 @@ pub(super) struct Granted {
 #[derive(Clone, Copy, Default)]
 struct Matched {
     index: u64,
-    /// Whether it has lost that entry since.
+    /// Whether the follower has since lost an entry up to this one.
     is_lost: bool,
 }
 
-/// A follower lacks an entry that it acknowledged.
+/// The finding that a follower lacks an entry that it had acknowledged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Lost {
-    /// The last entry that it acknowledged.
+    /// The index of the last entry that the follower acknowledged.
     pub(super) had: u64,
-    /// Whether this was unknown before.
+    /// Whether this is the first report of the loss.
     pub(super) is_news: bool,
 }
 
@@ -65,7 +67,7 @@ impl LeaderLease {
         }
     }
 
-    /// Records a follower's grant.
+    /// Records a follower's grant, unless it is for another term.
     pub(super) fn record_grant(&self, term: u64, follower: NodeId, granted: Granted) {
         let mut known = self.0.lock();
         if term == known.term {
@@ -86,8 +88,8 @@ impl LeaderLease {
         known.granted.retain(|follower, _| of.is_some_and(|of| of != *follower));
     }
 
-    /// Drops the grants of followers that know of fewer committed entries. The others sustain the
-    /// lease.
+    /// Drops the grants of followers that know of fewer than `committed` committed entries. The
+    /// remaining grants keep the lease valid.
     pub(super) fn forget_grants_before(&self, committed: u64) {
         self.0.lock().granted.retain(|_, granted| granted.committed >= committed);
     }
@@ -123,8 +125,9 @@ impl LeaderLease {
         (index <= had).then_some(Lost { had, is_news })
     }
 
-    /// The latest time at which a majority of each voter set followed `me` in this term, if any.
-    /// `renewed` gives that time for a follower's node heartbeats in an epoch.
+    /// Returns the latest time at which a majority of each voter set is known to have followed this
+    /// node in `term`. `renewed` gives the send time of the last heartbeat that a follower's node
+    /// answered in a liveness epoch.
     pub(super) fn followed_since(
         &self,
         term: u64,
@@ -198,7 +201,7 @@ mod tests {
         assert_eq!(since(8), Some(at(70)));
         acks.forget_grants(Some(NodeId(2)));
         assert_eq!(since(8), Some(at(10)));
-        // A pledge to the leader of another term is none to this one.
+        // A grant to the leader of one term does not count in another term.
         acks.record_grant(3, NodeId(2), granted(8));
         acks.record(4, NodeId(2), at(20));
         assert_eq!(acks.granted(3, NodeId(2)), None);
@@ -218,7 +221,7 @@ mod tests {
         assert_eq!(since(&[1, 2, 3]), Some(at(20)));
         assert_eq!(since(&[1, 2, 3, 4, 5]), Some(at(10)));
         assert_eq!(since(&[1, 2]), Some(at(10)));
-        // Who leads without a vote needs a majority of the others.
+        // A leader that is not a voter needs a majority of the others.
         assert_eq!(since(&[2, 3, 4]), Some(at(10)));
     }
 
@@ -241,19 +244,19 @@ mod tests {
         assert_eq!(acks.lacks(3, NodeId(2), 7), None);
         acks.matches(3, NodeId(2), 9);
         acks.matches(3, NodeId(2), 8);
-        // It lacks what it never said to have.
+        // Lacking an entry that was never acknowledged is not a loss.
         assert_eq!(acks.lacks(3, NodeId(2), 10), None);
         assert_eq!(acks.lacks(2, NodeId(2), 9), None);
         assert_eq!(acks.lacks(3, NodeId(3), 9), None);
         let lost = |had, is_news| Some(Lost { had, is_news });
         assert_eq!(acks.lacks(3, NodeId(2), 9), lost(9, true));
-        // openraft looks for what it still has.
+        // openraft searches backwards for the follower's last entry.
         assert_eq!(acks.lacks(3, NodeId(2), 9), lost(9, false));
         assert_eq!(acks.lacks(3, NodeId(2), 4), lost(9, false));
         acks.matches(3, NodeId(2), 3);
         assert_eq!(acks.lacks(3, NodeId(2), 4), None);
         assert_eq!(acks.lacks(3, NodeId(2), 2), lost(3, true));
-        // In another term everything begins anew.
+        // A new term discards all acknowledgements.
         acks.matches(3, NodeId(2), 9);
         acks.record(4, NodeId(2), at(2));
         assert_eq!(acks.lacks(4, NodeId(2), 9), None);
@@ -264,7 +267,7 @@ mod tests {
         let acks = LeaderLease::default();
         let since = |term| acks.followed_since(term, ME, &[set(&[1, 2])], NOW, unpledged);
         acks.record(3, NodeId(2), at(10));
-        // Late answers to earlier requests, and to those of an earlier term.
+        // Late replies to earlier requests, or from an earlier term, do not move the lease.
         acks.record(3, NodeId(2), at(5));
         acks.record(2, NodeId(2), at(50));
         assert_eq!((since(2), since(3), since(4)), (None, Some(at(10)), None));

@@ -1,11 +1,13 @@
-//! Leadership: who leads, the lease, leadership transfer, and the read index.
+//! Answers who leads a group, starts elections and leadership transfers, and makes reads
+//! linearizable.
 //!
-//! The read index is how far a replica must have applied to see every acknowledged write. The
-//! leader confirms it in one of two ways:
-//! - By its lease (`leader_lease.rs`). This costs no message, which matters because every node asks
-//!   the catalog's leader each second.
-//! - By a round of heartbeats that a majority answers (Ongaro's thesis, 6.4). A follower whose node
-//!   has just proved its support needs no message (`network/follower_leases.rs`).
+//! A deposed leader may not know that it was deposed, so a read needs proof of leadership. The
+//! *read index* is the number of entries that a replica must have applied to see every acknowledged
+//! write. The leader confirms it in one of two ways:
+//! - It checks its lease (`leader_lease.rs`). This costs no message, which matters because every
+//!   node queries the catalog's leader each second.
+//! - It sends a round of heartbeats that a majority must answer (Ongaro's thesis, 6.4). A follower
+//!   whose node has just answered a node heartbeat needs no message (`network/follower_leases.rs`).
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -24,16 +26,16 @@ const HEARTBEAT_PAUSE: Duration = Duration::from_millis(150);
 /// This node's view of a group's leadership.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Leadership {
-    /// The current term.
+    /// The term of this replica's vote.
     pub term: u64,
-    /// The leader, if known. Stays the last one until another is elected.
+    /// The last known leader. It stays set until another is elected.
     pub leader: Option<NodeId>,
-    /// Whether that is this node.
+    /// Whether this node is the leader.
     pub leads: bool,
 }
 
 impl Group {
-    /// The leader, as far as this node knows.
+    /// Returns the term and the leader, as far as this node knows them.
     pub fn leadership(&self) -> Leadership {
         let metrics = self.raft.server_metrics();
         let metrics = metrics.borrow_watched();
@@ -46,11 +48,11 @@ impl Group {
         }
     }
 
-    /// Whether this node leads. `None` briefly after a new leader's first entry, until openraft
-    /// names the leader.
+    /// Whether this node leads. Returns `None` in the short time after a new leader's first entry
+    /// is applied, and before openraft's metrics name that leader.
     pub fn is_leader_now(&self) -> Option<bool> {
         let applied_term = self.replica.view(|s| s.applied.map(|id| *id.leader_id));
-        // The earlier read is never newer than the later one.
+        // The vote is read first, so it is never newer than the leadership that is read next.
         let vote = self.current_vote();
         let known = (vote.leader_id.term, vote.committed);
         let leads = self.leadership().leads;
@@ -58,7 +60,7 @@ impl Group {
         (leads || is_known || self.replica.has_ended()).then_some(leads)
     }
 
-    /// This replica's vote.
+    /// Returns the vote in openraft's latest metrics.
     pub(super) fn current_vote(&self) -> types::Vote {
         let metrics = self.raft.server_metrics();
         metrics.borrow_watched().vote
@@ -108,7 +110,7 @@ impl Group {
         needs_others.then_some(false)
     }
 
-    /// Whether an entry of a term has been applied.
+    /// Whether the last applied entry is of `term`, and the replica is still running.
     fn has_all_of(&self, term: u64) -> bool {
         let applied_term = self.replica.view(|s| s.applied.map(|id| *id.leader_id));
         applied_term == Some(term) && !self.replica.has_ended()
@@ -136,7 +138,8 @@ impl Group {
         let now = self.deps.env.uptime.uptime();
         let metrics = self.metrics.borrow_watched();
         let voters = metrics.membership_config.membership().get_joint_config();
-        // The outcome of a vote in progress is unknown.
+        // While this replica is voting, it may elect another leader, so node heartbeats do not
+        // count.
         let liveness = (!self.grant.is_voting()).then_some(&self.deps.liveness);
         let renewed = |node, epoch| liveness?.renewed(node, epoch);
         let since = self.acks.followed_since(term, self.me, voters, now, renewed)?;
@@ -153,9 +156,10 @@ impl Group {
         self.deps.liveness.is_stopping(node)
     }
 
-    /// Transfers leadership to `to`, if this node leads. For the rest of the term it proposes
-    /// nothing and does not trust its lease, because voters elect a chosen successor at once. If
-    /// the successor fails, the others elect a leader. A quick second call does nothing.
+    /// Transfers leadership to `to`, if this node leads. For the rest of the term, this node
+    /// proposes nothing and does not trust its lease, because voters elect a chosen successor at
+    /// once. If the successor fails, the others elect a leader. A second call within two lease
+    /// periods does nothing.
     ///
     /// # Errors
     /// If the replica has stopped.
@@ -195,8 +199,8 @@ impl Group {
         asked.map_err(|_| ProposeError::Stopped)
     }
 
-    /// Elects a leader for a woken group: this node, unless an election has started. Returns once
-    /// it can serve, or follows another leader.
+    /// Starts an election in a group that was just woken, unless one has started already. Returns
+    /// once this replica can serve as leader, or follows another leader.
     ///
     /// # Errors
     /// [`ProposeError::NotLeader`] if there is no leader after `timeout`. [`ProposeError::Stopped`]
@@ -222,12 +226,12 @@ impl Group {
                 applied.mark_unchanged();
                 let heard = self.first_heard.notified();
                 let seen = self.leadership();
-                // Its log names the last term's leader, which may be gone.
+                // The stored vote names the leader of the last term, which may be gone.
                 let is_known =
                     seen.term > self.opened_term || self.has_heard.load(Ordering::Relaxed);
                 let follows = !seen.leads && seen.leader.is_some() && is_known;
-                // Before a majority has its first entry, a leader has no lease, and must wait for
-                // one with each command.
+                // A new leader has no lease until a majority has its first entry. Each command
+                // would have to wait for that.
                 if follows || self.is_ready_leader() || self.replica.has_ended() {
                     return;
                 }
@@ -244,13 +248,13 @@ impl Group {
         led.map_err(|_| ProposeError::NotLeader(None))
     }
 
-    /// The index that a reader must have applied to see everything acknowledged before the call,
-    /// confirmed by a round of heartbeats; only the leader can say.
+    /// Returns the number of entries that a reader must have applied to see everything that was
+    /// acknowledged before the call. A round of heartbeats confirms that this node still leads.
     ///
     /// # Errors
     /// [`ProposeError::NotLeader`] with the leader, if known.
     pub async fn read_index(&self) -> Result<u64, ProposeError> {
-        // openraft sends one round. Should an answer be lost, a quiet group has no next one.
+        // openraft sends only one round. If a reply is lost, a quiet group would send no other.
         let asked = self.raft.get_read_log_id(ReadPolicy::ReadIndex);
         let heartbeats = async {
             loop {
@@ -261,7 +265,7 @@ impl Group {
             }
         };
         let read = tokio::select! {
-            // Only heartbeats after the question count.
+            // A finished read wins. The other branch only repeats the heartbeats.
             biased;
             read = asked => read,
             () = heartbeats => return Err(ProposeError::Stopped),
@@ -277,18 +281,18 @@ impl Group {
     /// # Errors
     /// As for [`Group::read_index`].
     pub async fn read_index_by_lease(&self) -> Result<u64, ProposeError> {
-        // Check the lease first: at that moment, which is after the call, no other leader had
-        // acknowledged anything.
+        // The lease is checked first. It proves that no other leader had acknowledged anything when
+        // this call began.
         if self.leads_with_lease() {
-            // From the state itself: watchers are told of an entry only after its commands were
-            // answered.
+            // This reads the state itself, because watchers learn of an entry only after its
+            // commands were answered.
             return Ok(self.replica.view(|s| s.applied.map_or(0, |id| id.index + 1)));
         }
         self.read_index().await
     }
 
-    /// Returns when this replica, which leads, has applied everything that was committed before the
-    /// call.
+    /// Confirms this replica's leadership, and waits until it has applied everything that was
+    /// committed before the call.
     ///
     /// # Errors
     /// [`ProposeError::NotLeader`] with the leader, if known; [`ProposeError::Stopped`] if the

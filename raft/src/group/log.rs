@@ -1,7 +1,8 @@
-//! Adapts the node's WAL to openraft's log storage.
+//! Implements openraft's log storage on top of the WAL that all groups of a node share.
 //!
-//! It only translates entries, callbacks and errors. [`crate::wal`] handles order, durability and
-//! space.
+//! openraft expects a separate log of typed entries for each group, while the WAL stores bytes.
+//! This adapter only translates entries, callbacks and errors, and reports to the simulation's
+//! probe. [`crate::wal`] is responsible for order, durability and space.
 
 use std::fmt::Debug;
 use std::io;
@@ -23,10 +24,10 @@ use crate::probe::{EntryMark, Probe};
 use crate::types::LogIndex;
 use crate::wal::{GroupLog, WalError};
 
-/// How much one replication message carries at most, unless a single entry is larger.
+/// The byte limit on the entries of one replication message, unless a single entry is larger.
 const READ_BYTES_MAX: usize = 1024 * 1024;
 
-/// One group's log for openraft. Clones share it, and serve as readers.
+/// One group's log, as openraft sees it. Clones share the log, and serve as its readers.
 #[derive(Clone)]
 pub struct LogStore {
     log: GroupLog,
@@ -35,13 +36,13 @@ pub struct LogStore {
 }
 
 impl LogStore {
-    /// Wraps a group's part of the write-ahead log. What is not in memory any more is read through
+    /// Wraps a group's part of the WAL. Entries that have left the WAL's cache are read through
     /// `io`.
     pub fn new(log: GroupLog, io: Io) -> LogStore {
         LogStore { log, io, probe: None }
     }
 
-    /// Attaches a probe.
+    /// Attaches the probe through which the simulation observes the log.
     pub(super) fn watched(self, probe: Option<Arc<dyn Probe>>) -> LogStore {
         LogStore { probe, ..self }
     }
@@ -51,8 +52,8 @@ impl LogStore {
         &self.log
     }
 
-    /// The index of the last purged entry, if any was purged: a state that was applied less far
-    /// than this cannot be brought up to date from the log.
+    /// The index of the last purged entry, if any. The log cannot update a state that lacks that
+    /// entry.
     pub(crate) fn last_purged_index(&self) -> Option<u64> {
         self.log.purged().map(|(last, _)| last.0)
     }
@@ -109,13 +110,13 @@ pub(super) struct BadEntry {
 }
 
 impl BadEntry {
-    /// The bad entry that an error is about, if it is about one.
+    /// Returns the bad entry that caused `error`, if one did.
     pub(super) fn of(error: &io::Error) -> Option<&BadEntry> {
         error.get_ref()?.downcast_ref()
     }
 }
 
-/// The identity of an entry, for probes.
+/// Identifies an entry by its index, term and checksum, for the probe.
 pub(super) fn mark(log_id: &LogId, body: &[u8]) -> EntryMark {
     EntryMark {
         index: LogIndex(log_id.index),
@@ -162,7 +163,7 @@ impl RaftLogStorage<TypeConfig> for LogStore {
         Ok(())
     }
 
-    /// The hint counts only if the log has the entry that it names. Purged entries are committed.
+    /// Returns the commit hint, but only if the log has the entry that it names, or has purged it.
     async fn read_committed(&mut self) -> Result<Option<LogId>, io::Error> {
         let Some(hint) = self.log.committed() else {
             return Ok(None);
@@ -257,8 +258,8 @@ impl RaftLogReader<TypeConfig> for LogStore {
         self.entries(start, end, usize::MAX).await
     }
 
-    /// Streams entries for applying, in pieces: after a restart they may be everything since the
-    /// last checkpoint.
+    /// Streams the entries to apply in pieces of limited size. After a restart, the range may hold
+    /// everything since the last checkpoint.
     async fn entries_stream<RB: RangeBounds<u64> + Clone + Debug + OptionalSend>(
         &mut self,
         range: RB,

@@ -1,8 +1,9 @@
-//! Log compaction: triggers checkpoints, and purges the entries that they cover.
+//! Bounds a group's log: triggers checkpoints, and purges the entries that they cover.
 //!
 //! openraft's own purging is off, because it keeps a fixed number of entries whatever their size.
-//! Here bytes decide. Segments are freed oldest first, so one group that never purged would pin the
-//! space of all others.
+//! Here the limits are in bytes. All groups share the WAL's segments, which are freed oldest first,
+//! so one group that never purged would pin the space of all others. The node's maintenance task
+//! (`groups/maintain.rs`) calls [`Group::limit_log`] with the current [`LogPressure`].
 
 use openraft::LogIdOptionExt;
 use openraft::async_runtime::WatchReceiver;
@@ -14,8 +15,8 @@ use crate::types::LogIndex;
 /// The limit on checkpointed entries that are kept for lagging followers, in bytes.
 const KEPT_BYTES_MAX: u64 = 8 << 20;
 
-/// While the disk is nearly full, a group whose log has so much without a checkpoint gets one.
-/// Payloads of fewer bytes would stay with the rows, and be written more than once.
+/// On a nearly full disk, a group checkpoints once this many bytes of its log are not covered. With
+/// less, the payloads would stay in the rows, and be written more than once.
 const DISK_BYTES_MAX: u64 = 4 << 20;
 
 /// How urgently the WAL needs the space of a group's oldest entries.
@@ -24,15 +25,15 @@ pub(crate) enum Pressure {
     None,
     /// The disk is nearly full.
     Disk,
-    /// The WAL is over its budget.
+    /// The WAL is over its budget, or has another reason to free these entries soon.
     Some,
-    /// It has twice as much.
+    /// The WAL uses more than twice its budget, or is running out of space.
     Critical,
 }
 
 impl Group {
-    /// Writes a checkpoint if there are changes, none is running, and the disk was not full a
-    /// moment ago.
+    /// Starts a checkpoint. Does nothing if no entry was applied since the last one, if one is
+    /// running, or if the disk was full a moment ago.
     ///
     /// # Errors
     /// If the replica has stopped.
@@ -61,8 +62,8 @@ impl Group {
     }
 
     /// Purges the entries that a durable checkpoint covers, except the last `keep_bytes`. Unless
-    /// `is_critical`, a leader also keeps what follows a sent snapshot. openraft waits for running
-    /// replication.
+    /// `is_critical`, a leader also keeps the entries that follow a snapshot that it has sent.
+    /// openraft delays the purge while replication still reads the entries.
     async fn purge_checkpointed(
         &self,
         keep_bytes: u64,
@@ -83,13 +84,13 @@ impl Group {
         if senders.log_begins(first.0) {
             tracing::warn!(group = %self.id, "the log cannot keep the entries that follow a snapshot in transfer");
         }
-        // A replica starts with a state that is ahead of its checkpoint, and openraft takes that
-        // state for a snapshot. Only what is durable counts here.
+        // At the start, the state may be ahead of its checkpoint, and openraft regards that state
+        // as a snapshot. So this limit comes from the durable checkpoint, not from openraft.
         let last = first.0 - 1;
         self.raft.trigger().purge_log(last).await.map_err(|_| ProposeError::Stopped)
     }
 
-    /// Whether [`Group::limit_log`] has nothing to do until the next update, short of pressure.
+    /// Whether [`Group::limit_log`] has nothing to do until the replica changes or pressure arises.
     pub(crate) fn is_within_limits(&self, checkpoint_bytes: u64) -> bool {
         let policy = self.log_policy();
         self.log.bytes_since_purge() <= KEPT_BYTES_MAX.min(checkpoint_bytes)
@@ -109,8 +110,9 @@ impl Group {
         self.log.bytes_since_purge().saturating_sub(covered)
     }
 
-    /// Checkpoints once the log has grown by `checkpoint_bytes`, and purges what is covered. Under
-    /// pressure it keeps no covered entries, or for bulk data fewer with each call.
+    /// Starts a checkpoint once the log has grown by `checkpoint_bytes`, and purges covered
+    /// entries. Under pressure, it purges all covered entries. A group of bulk data usually purges
+    /// only a quarter of them with each call.
     ///
     /// # Errors
     /// If the replica has stopped.
@@ -154,8 +156,8 @@ impl Group {
         let mut keep_bytes = KEPT_BYTES_MAX.min(checkpoint_bytes);
         let mut checkpoint_bytes = checkpoint_bytes;
         if let Some(bytes_max) = policy.checkpoint_bytes_max {
-            // A follower that misses the log needs a snapshot. Early checkpoints must not make the
-            // log shorter.
+            // A follower that misses purged entries needs a snapshot. So a machine's early
+            // checkpoints must not shorten the log.
             keep_bytes = keep_bytes.max(checkpoint_bytes / 2);
             checkpoint_bytes = checkpoint_bytes.min(bytes_max);
         }

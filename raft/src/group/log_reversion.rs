@@ -1,8 +1,9 @@
-//! Detects followers that lost acknowledged entries, because their disk lied or was restored.
+//! Handles followers that have lost acknowledged entries, because their disk did not honour a sync
+//! or was restored from a copy.
 //!
-//! openraft would ask such a follower forever for entries that it no longer has. This module
-//! reports the loss and lets replication restart. The follower's earlier acknowledgements cannot be
-//! undone, so an operator has to check its disk.
+//! Raft assumes that this never happens, and openraft would never resend those entries. This module
+//! logs the loss, counts it for a metric, and lets replication start over. The follower's earlier
+//! acknowledgements cannot be undone, so an operator has to check its disk.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -23,10 +24,11 @@ impl Reversions {
     }
 }
 
-/// Restarts replication to such followers of one group.
+/// Restarts replication to the followers of one group that have lost entries.
 #[derive(Default)]
 pub(super) struct Repair {
-    /// Set while the replica is open. openraft itself holds the connections.
+    /// Set only while the replica is open. openraft owns the connections that own this value, so a
+    /// permanent handle would form a reference cycle.
     raft: Mutex<Option<RaftHandle>>,
     reversions: Reversions,
 }
@@ -36,18 +38,18 @@ impl Repair {
         Repair { raft: Mutex::default(), reversions }
     }
 
-    /// The replica is open.
+    /// Stores the handle, once openraft has started.
     pub(super) fn open(&self, raft: &RaftHandle) {
         *self.raft.lock() = Some(raft.clone());
     }
 
-    /// The replica ends.
+    /// Drops the handle, so that openraft can end.
     pub(super) fn close(&self) {
         *self.raft.lock() = None;
     }
 
-    /// Handles a follower that lacks an acknowledged entry. Returns once openraft allows the
-    /// reversion, so every such reply must pass through here.
+    /// Handles a reply that shows a follower to lack an acknowledged entry. Returns once openraft
+    /// permits the reversion, so each such reply must pass through here before openraft sees it.
     pub(super) async fn found(&self, group: GroupId, follower: NodeId, lost: Lost, lacks: u64) {
         if lost.is_news {
             self.reversions.0.fetch_add(1, Ordering::Relaxed);

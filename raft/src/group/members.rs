@@ -1,4 +1,4 @@
-//! A group's initial members, and membership changes.
+//! Sets up a new group's members, and changes them later by Raft's joint consensus.
 //!
 //! Every initial member starts its log with the same entry, which lists them all. openraft's
 //! `initialize` writes that entry on one replica only. A replica that voted for it but never got
@@ -27,8 +27,8 @@ impl Group {
         (self.raft.voter_ids().collect(), self.raft.learner_ids().collect())
     }
 
-    /// The voter sets of the last configuration in this replica's log: two while a change of
-    /// members is joint, else one. Whatever is agreed upon needs a majority of each.
+    /// The voter sets of the last configuration in this replica's log: two during a joint change,
+    /// and otherwise one. A decision needs a majority of each set.
     pub fn voter_sets(&self) -> Vec<BTreeSet<NodeId>> {
         let metrics = self.metrics.borrow_watched();
         metrics.membership_config.membership().get_joint_config().clone()
@@ -56,7 +56,7 @@ impl Group {
         (!is_joint && !has_learners && is_last).then(|| membership.voter_ids().collect())
     }
 
-    /// Adds a learner, which gets the log but has no vote. Returns once that is committed.
+    /// Adds a learner, which gets the log but has no vote. Returns once the change is committed.
     ///
     /// # Errors
     /// A description of the failure. The caller retries.
@@ -104,15 +104,16 @@ impl Group {
 pub enum Origin {
     /// The node is one of the group's initial members.
     Bootstrap(InitialMembers),
-    /// The group moves here. The node may once have had a replica, and lost its votes and entries.
-    /// So it first installs a snapshot that the leader has confirmed as the latest. In that state
-    /// its earlier departure is settled.
+    /// The group is moving to this node. The node may have had a replica before, and has forgotten
+    /// its votes and entries. So it first installs a snapshot that the leader has confirmed as the
+    /// latest, in which its earlier removal is committed.
     Joins,
-    /// The leader will send the log. Only for a node that never had a replica of this group.
+    /// The leader will send the log. This is safe only on a node that never had a replica of the
+    /// group.
     Learns,
 }
 
-/// A new group's first members, and whether this node is the one to lead first.
+/// A new group's first members, and whether this node should be its first leader.
 pub struct InitialMembers {
     /// All initial members, including this node. Every one of them has the same set.
     pub members: BTreeSet<NodeId>,
@@ -127,8 +128,8 @@ fn first_entry(members: &BTreeSet<NodeId>) -> Entry {
     Entry::new(log_id(0, 0), EntryPayload::Membership(membership))
 }
 
-/// Writes the first entry, without waiting for the disk. A vote follows it in the log, and counts
-/// only once both are durable.
+/// Appends the first entry, without waiting for the disk. That is safe, because any vote follows
+/// the entry in the WAL, and counts only once both are durable.
 pub(super) async fn begin(log: &mut LogStore, members: &BTreeSet<NodeId>) -> io::Result<()> {
     log.append([first_entry(members)], IOFlushed::noop()).await
 }

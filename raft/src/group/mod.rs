@@ -1,25 +1,56 @@
-//! One replica of one Raft group. This is the only module that knows openraft; others use
-//! [`Group`].
+//! One replica of one Raft group. Only this module knows openraft; other code uses [`Group`].
 //!
-//! 1. **Open** (`open`): load the checkpoint and the log. Initial members start with the same entry
-//!    (`members.rs`). A replica that joins first fetches a snapshot. A damaged one first fetches
-//!    what it lacks (`open/repair.rs`).
-//! 2. **Elect**: openraft elects a leader. It holds a lease while a majority answers
-//!    (`leader_lease.rs`, `restart_lease.rs`), and may then read its own state (`leadership.rs`). A
-//!    quiet group sends no heartbeats (`quiescence.rs`).
-//! 3. **Propose**: waiting commands become one entry (`proposer`). It goes to the WAL (`log.rs`)
-//!    and to the followers (`network`), which answer in `rpc.rs`.
-//! 4. **Apply**: once a majority has synced the entry, each replica applies it (`state_machine`) to
-//!    its state (`replica.rs`). The leader answers the callers.
-//! 5. **Compact**: `log_compaction.rs` triggers checkpoints and purges the log.
-//!    `state_machine/checkpoint.rs` writes them.
-//! 6. **Catch up**: a follower that needs purged entries gets a snapshot (`snapshot`).
-//! 7. **Move**: a new replica joins as a learner and then votes; the old one leaves last
-//!    (`members.rs`).
-//! 8. **Close** ([`Group::shutdown`]). A replica may also stop with a [`Fault`].
+//! # The problem
+//!
+//! Each queue partition, topic and shard is its own Raft group, so a node may have thousands of
+//! replicas. A separate log, timer and heartbeat for each would cost too much. So all groups share
+//! one WAL, and one set of connections and heartbeats between each pair of nodes. openraft decides
+//! elections and commits. This module gives it storage and a network, and adds batching and leases.
+//!
+//! # The parts
+//!
+//! ```text
+//!  Group::propose(command)
+//!        |
+//!    proposer --- batch ---> openraft --- network ---> rpc.rs on each follower
+//!        ^                    |    |
+//!        | replies  committed |    +--- log.rs ---> the node's WAL
+//!        |                    v
+//!        +------------- state_machine --- checkpoints ---> the node's store
+//!                             |
+//!                             v
+//!          replica.rs: the state in memory, which any task may read
+//! ```
+//!
+//! # The life of a replica
+//!
+//! 1. **Open** (`open`). The replica loads its checkpoint and log. A joining replica first fetches
+//!    a snapshot, and a damaged one fetches what it lacks (`open/repair.rs`).
+//! 2. **Elect.** A leader holds a lease while a majority answers (`leader_lease.rs`), and may then
+//!    read its own state (`leadership.rs`). A quiet group sends no heartbeats (`quiescence.rs`).
+//! 3. **Propose** (`proposer`). All waiting commands become one log entry.
+//! 4. **Apply** (`state_machine`). Each replica applies an entry once it is committed.
+//! 5. **Compact** (`log_compaction.rs`). A checkpoint stores the changed rows, and the log behind
+//!    it is purged. A follower that needs purged entries gets a snapshot (`snapshot`).
+//! 6. **Move** (`members.rs`). A new replica joins as a learner and then becomes a voter.
+//! 7. **Close** ([`Group::shutdown`], `park.rs`). A replica may also stop with a [`ReplicaFault`].
 //!
 //! Failures have their own modules: a lost majority (`epoch.rs`), lost entries
 //! (`log_reversion.rs`), diverged states (`verify`), and full nodes (`backpressure.rs`).
+//!
+//! # An example
+//!
+//! A queue has replicas on nodes 1, 2 and 3. Node 1 leads, and the log ends at index 41.
+//!
+//! 1. A send arrives. No batch is in flight, so it becomes entry 42 at once, stamped with the time
+//!    and a random seed. Node 1 writes the entry to its WAL while it sends it to both followers.
+//! 2. Five more sends arrive before the next batch may start. They become entry 43 together.
+//! 3. Nodes 1 and 2 have synced entry 42, so it is committed. Node 1 applies it and replies to the
+//!    first caller. The followers apply it when a later append brings them the commit index.
+//! 4. After entry 43, the group falls quiet. Only the heartbeats between the nodes continue, every
+//!    150 ms by default, and they renew node 1's lease of 600 ms.
+//! 5. Node 1 crashes. After 600 ms of silence, the followers may vote again, and one campaigns.
+//!    Both entries were on a majority, so the new leader has all six messages.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64};
@@ -109,17 +140,17 @@ pub(crate) use updated::{Unseen, Updated};
 pub use verify::{Pass, Verification};
 pub(crate) use wakes::{WakeListener, Wakes, Woken};
 
-/// Tasks, channels and openraft's state of a replica that was just opened. 3,000 shards with one
-/// tiny record each took 154 KiB each.
+/// The memory for the tasks, channels and openraft state of a newly opened replica. In a
+/// measurement, 3,000 shards with one tiny record took 154 KiB each.
 pub const OPEN_BYTES: u64 = 160 << 10;
-/// openraft allocates its queues ahead, and each entry makes more of them resident. Measured over
-/// the first 2,000 entries of a replica.
+/// openraft allocates its queues ahead, and each entry makes this many more bytes of them resident.
+/// The figure was measured over the first 2,000 entries of a replica.
 const ENTRY_BYTES: u64 = 384;
-/// The size of these queues (`benches/replica_memory.rs`).
+/// The full size of openraft's queues (`benches/replica_memory.rs`).
 const QUEUES_BYTES: u64 = 1_536 << 10;
 
 type RaftHandle = openraft::Raft<TypeConfig, StateMachine>;
-/// openraft's metrics.
+/// A receiver that always has openraft's latest metrics.
 type Metrics = WatchReceiverOf<TypeConfig, RaftMetrics<TypeConfig>>;
 
 /// Returns commands that a leader puts before its next batch: see [`crate::groups::Groups::open`].
@@ -134,20 +165,20 @@ pub struct Group {
     acks: Arc<LeaderLease>,
     repair: Arc<Repair>,
     backpressure: Arc<Backpressure>,
-    /// The uptime until which it honours a lease from before its restart.
+    /// The uptime until which this replica honours a lease that it granted before its restart.
     restart_lease_until: Option<Duration>,
     grant: Arc<LeaseGrant>,
-    /// When it last heard of a leader, voted, or opened, in milliseconds of uptime.
+    /// When this replica last heard from a leader, voted or opened, in milliseconds of uptime.
     heard_ms: AtomicU64,
-    /// Whether a leader was heard since it was opened.
+    /// Whether this replica has heard from a leader since it opened.
     has_heard: AtomicBool,
-    /// Notified when `has_heard` is set.
+    /// Notified when `has_heard_leader` is set.
     first_heard: Notify,
-    /// Whether it has campaigned, or was asked for its vote, since it was opened.
+    /// Whether this replica has campaigned, or was asked for its vote, since it opened.
     has_had_election: AtomicBool,
-    /// Its members are closing their replicas. A heartbeat would open them again.
+    /// Set while the members close their replicas to park the group. A heartbeat would reopen them.
     is_parking: AtomicBool,
-    /// The term that it had voted in when it was opened.
+    /// The term of this replica's vote when it opened.
     opened_term: u64,
     /// The last term in which this node began a leadership transfer.
     given_up: Arc<AtomicU64>,
@@ -155,26 +186,27 @@ pub struct Group {
     unsent_commit: network::UnsentCommit,
     /// When a client used the group here, in milliseconds of uptime.
     used_ms: AtomicU64,
-    /// When it last began a leadership transfer.
+    /// When this node last began a leadership transfer.
     handed_over: Mutex<Option<Instant>>,
     last_upload: Mutex<tiering::LastUpload>,
     dirty_flag: Arc<DirtyFlag>,
     raft: RaftHandle,
-    /// Cached, because getting a receiver costs more than reading it.
+    /// The receiver is kept, because creating one costs more than reading it.
     metrics: Metrics,
     replica: Arc<Replica>,
     log: GroupLog,
     proposer: proposer::Proposer,
     deps: GroupDeps,
-    /// This replica is about to end.
+    /// Cancelled when the replica shuts down, which aborts a running snapshot download.
     closing: CancellationToken,
     /// The latest epoch that another replica has reported, if it is later than this one's.
     superseded: watch::Sender<u64>,
-    /// The epoch of its log when it opened, if it had one.
+    /// The epoch of the log when the replica opened, if there was a log.
     opened_in: Option<u64>,
-    /// The last entry that it may have acknowledged and lost. It helps to elect no shorter log.
+    /// The last entry that this replica may have acknowledged and then lost. The replica votes for
+    /// no candidate with a shorter log.
     floor: Option<types::LogId>,
-    /// Set while it asks whether it may close for a repair (`groups/repair.rs`).
+    /// Set while the replica asks its peers whether it may close for a repair (`groups/repair.rs`).
     pub(crate) wants_to_close: AtomicBool,
 }
 
@@ -199,8 +231,8 @@ impl Group {
         &self.replica
     }
 
-    /// Queues a command now; the future gives its reply when it is applied here, after it became
-    /// durable on a majority.
+    /// Queues a command at once, so commands keep the order of these calls. The future gives the
+    /// reply once the command is durable on a majority and applied here.
     pub fn propose(
         &self,
         command: Bytes,
@@ -208,7 +240,7 @@ impl Group {
         self.proposer.propose(command)
     }
 
-    /// The batches that this replica has proposed.
+    /// Counts the batches that this replica has proposed since it opened.
     pub fn load(&self) -> Load {
         self.proposer.load()
     }
@@ -219,18 +251,19 @@ impl Group {
         self.proposer.has_unanswered()
     }
 
-    /// Commands that wait here for a batch.
+    /// The number of commands that wait here for a batch.
     pub fn waiting(&self) -> usize {
         self.proposer.waiting()
     }
 
-    /// Reads payloads from this replica's files.
+    /// Completes a read of the state with payloads from this replica's files, or from the bucket.
     ///
     /// # Errors
-    /// [`ProposeError::Stopped`] if intact bytes make no sense: then the replica stops.
-    /// [`ProposeError::Busy`] if damage cannot be repaired now, or nothing can read now.
-    /// [`ProposeError::Bucket`] if they are tiered, and the bucket fails.
-    /// [`ProposeError::Damaged`] if their object, or their copy on every replica, is damaged.
+    /// - [`ProposeError::Stopped`] if bytes with a valid checksum cannot be decoded. The replica
+    ///   stops.
+    /// - [`ProposeError::Busy`] if damage cannot be repaired now, or the read cannot start.
+    /// - [`ProposeError::Bucket`] if the payloads are tiered, and the bucket fails.
+    /// - [`ProposeError::Damaged`] if their object, or their copy on every replica, is damaged.
     pub async fn read_payloads<F: FromFiles>(
         &self,
         mut found: F,
@@ -253,7 +286,7 @@ impl Group {
         self.replica.ledger().status()
     }
 
-    /// Waits until that result satisfies `is_so`.
+    /// Waits until [`Group::verification`] satisfies `condition`.
     pub async fn wait_for_verification(
         &self,
         is_so: impl Fn(&Verification) -> bool,
@@ -275,13 +308,13 @@ impl Group {
         }
     }
 
-    /// Whether its log is as long as any that it may have lost.
+    /// Whether the log again reaches the last entry that this replica may have lost.
     pub(crate) fn has_reached_floor(&self) -> bool {
         self.floor.is_none()
             || self.floor <= self.last_entry().map(|(i, term)| types::log_id(term, i))
     }
 
-    /// Writes a whole checkpoint in place of one that was set aside.
+    /// Writes a whole checkpoint in place of a damaged one that was set aside.
     pub(crate) async fn rewrite_checkpoint(&self) {
         // The fault check finds a stopped replica.
         let _ = self.raft.trigger().snapshot().await;
@@ -311,7 +344,7 @@ impl Group {
         OPEN_BYTES + queues + self.replica.read(Machine::memory_bytes)
     }
 
-    /// An upper bound on the payload bytes that no checkpoint has yet.
+    /// An upper bound on the bytes of payloads that are in no checkpoint yet.
     pub(crate) fn unwritten_bytes(&self) -> u64 {
         let covered = self.log.bytes_before(LogIndex(self.replica.checkpointed()));
         let in_log = self.log.bytes_since_purge().saturating_sub(covered);
@@ -321,7 +354,8 @@ impl Group {
 }
 
 impl Drop for Group {
-    /// openraft ends with its last handle, and its connections have one, too.
+    /// Drops the handle that openraft's own connections hold, because openraft ends only with its
+    /// last handle.
     fn drop(&mut self) {
         self.repair.close();
     }
@@ -358,7 +392,7 @@ pub enum ProposeError {
     /// The replica is out of service until an operator retries, or its files are replaced.
     #[error("the replica is quarantined")]
     Quarantined,
-    /// The command exceeds [`COMMAND_BYTES_MAX`]. It was not taken.
+    /// The command exceeds [`COMMAND_BYTES_MAX`], and was not proposed.
     #[error("the command is too large for the log")]
     TooLarge,
     /// A read needs the bucket of tiered storage, which has failed. A retry may succeed.
@@ -369,7 +403,7 @@ pub enum ProposeError {
     Damaged,
 }
 
-/// The reply to a peer's forwarded command.
+/// Converts an error for the reply to a command that a peer has forwarded.
 pub fn propose_error_to(error: &ProposeError) -> pb::ProposeError {
     use pb::propose_error::Reason;
     let (reason, leader) = match error {

@@ -1,4 +1,9 @@
-//! Detects an idle replica, and closes it for parking. See `groups/parked.rs`.
+//! One replica's part in parking: detects that it is idle, closes it, and marks its log.
+//!
+//! An unused group is *parked*: all its replicas close to free their memory, until the next use. A
+//! replica is ready for that once a checkpoint covers its whole log. Its log is then purged, and
+//! the purge mark records that it is parked, with a summary of its messages. `groups/parked.rs`
+//! explains parking as a whole.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -11,22 +16,22 @@ use crate::machine::queue::GroupLock;
 use crate::types::LogIndex;
 use crate::wal::{GroupLog, WalError};
 
-/// The locks that the log keeps for a parked FIFO partition. Each takes under 200 bytes.
+/// The log of a parked FIFO partition records this many message group locks, of under 200 bytes
+/// each.
 const PARKED_LOCKS_MAX: usize = 5;
 /// A search for locks examines this many timers at either end.
 const TIMERS_MAX: usize = 1_000;
 
-/// The last entry of a log.
+/// Identifies the last entry of a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LastEntry {
-    /// Its index.
     pub index: u64,
-    /// Its term.
     pub term: u64,
 }
 
 impl LastEntry {
-    /// The last entry that a snapshot includes; none if its header is invalid or above `level`.
+    /// Returns the last entry that a snapshot includes, or `None` if its header is invalid or above
+    /// `level`.
     pub fn of_header(header: &[u8], level: crate::feature_level::Level) -> Option<LastEntry> {
         let id = super::wire::header_from(header, level).ok()?.0.last_log_id?;
         let (index, term) = (id.index, *id.leader_id);
@@ -35,14 +40,14 @@ impl LastEntry {
 }
 
 impl Group {
-    /// The last entry, if nothing is left to do here: all is applied, a checkpoint has it, and the
-    /// machine waits for nothing.
+    /// Returns the last entry if the replica is ready to park. Then all entries are applied and
+    /// checkpointed, and the machine has no pending work.
     pub(crate) fn at_rest(&self) -> Option<LastEntry> {
         let last = self.last_if_applied()?;
         (self.replica.checkpointed() == last.index + 1).then_some(last)
     }
 
-    /// Like `at_rest`, but requests a checkpoint if only that is missing.
+    /// Like `ready_to_park`, but starts a checkpoint if only that is missing.
     pub(crate) async fn rest(&self) -> Option<LastEntry> {
         self.last_if_applied()?;
         self.backpressure.note_parking();
@@ -67,15 +72,16 @@ impl Group {
             .then_some(LastEntry { index, term })
     }
 
-    /// Only a leader learns that a snapshot was installed. After it has stepped down, it would keep
-    /// the group open until the sender times out.
+    /// Whether a snapshot transfer must keep the group open. Only a leader learns that a snapshot
+    /// was installed, so other replicas do not wait once they have sent everything.
     fn sends_snapshot(&self) -> bool {
         let senders = self.replica.senders();
         !senders.is_empty() && (self.leadership().leads || !senders.have_sent_all())
     }
 
-    /// The machine's messages, if it waits for nothing. None if it has some and its time is ahead:
-    /// while it is parked, that would stand still.
+    /// Summarises the machine's messages, or returns `None` if it must stay open. That is so if it
+    /// has pending work, or has messages and keeps its own time, which would stop while it is
+    /// parked.
     pub(crate) fn messages_to_park(&self) -> Option<ParkedMessages> {
         self.replica.read(|machine| {
             let messages = machine.parked_messages(self.time(machine))?;
@@ -100,7 +106,7 @@ impl Group {
         locks
     }
 
-    /// Notes that a client uses the group, here or at its leader.
+    /// Records that a client has used the group, here or at its leader. That delays parking.
     pub fn note_use(&self) {
         let now = self.deps.env.uptime.uptime().as_millis() as u64;
         self.used_ms.store(now, Ordering::Relaxed);
@@ -122,8 +128,8 @@ impl Group {
         self.dirty_flag.note();
     }
 
-    /// Closes the replica and marks its log as parked, unless it has advanced past `last`.
-    /// `messages` is its summary.
+    /// Closes the replica, and marks its log as parked with the summary `messages`. Returns false,
+    /// without the mark, if the log has advanced past `last`.
     pub(crate) async fn park(
         &self,
         last: LastEntry,
@@ -144,7 +150,7 @@ impl Group {
     }
 }
 
-/// The last entry of a closed replica, if its log says that it is parked, and its messages.
+/// Returns a closed replica's last entry and summary of messages, if its log is marked as parked.
 pub(crate) fn last_parked(log: &GroupLog) -> Option<(LastEntry, ParkedMessages)> {
     let (_, last) = log.purged().filter(|_| log.range().is_empty())?;
     let (last, kept) = decode_parked(last)?;

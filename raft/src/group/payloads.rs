@@ -1,8 +1,9 @@
-//! Exchanges payloads between replicas, to repair damaged ones.
+//! Serves payloads to other replicas and fetches payloads from them, to repair damaged files.
 //!
-//! A payload never changes, and only committed entries make one. So any replica that has its number
-//! has the same bytes, whether it leads or lags. Only a recovery can give a number to another
-//! payload, so both states must be of one epoch.
+//! A payload is the immutable part of a message or block, and only committed entries create one. So
+//! any replica that has a payload's number has the same bytes, whether it leads or lags. Only a
+//! recovery (`epoch.rs`) can give a number to another payload, so both replicas must be in the same
+//! epoch. `groups/repair.rs` and `open/payloads.rs` use the copies.
 
 use std::io;
 use std::time::Duration;
@@ -23,7 +24,7 @@ use crate::types::{GroupId, NodeId};
 
 /// The timeout for a peer's copy. The peer may have to open its replica first.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(5);
-/// No machine has more numbered tables.
+/// No kind of machine has more numbered tables than this.
 const TABLES_MAX: u64 = 8;
 
 impl Group {
@@ -36,7 +37,8 @@ impl Group {
         }
     }
 
-    /// Reads payloads for a peer. It waits for no repair, which might wait for that peer.
+    /// Reads payloads for a peer. It does not wait for a local repair, which might itself wait for
+    /// that peer.
     pub(super) async fn serve_payloads(
         &self,
         request: pb::PayloadRequest,
@@ -60,7 +62,8 @@ impl Group {
         Ok(paced(&self.deps, self.deps.env.io.run(read).await?).await)
     }
 
-    /// Asks all members for a payload's record. This one may still have it in memory.
+    /// Requests a payload's record from all members. That includes this replica, which may still
+    /// have it in memory.
     pub(crate) fn copies(
         &self,
         number: u64,
@@ -116,7 +119,8 @@ pub(crate) async fn closed_payloads(
     Ok(paced(deps, records).await)
 }
 
-/// Whole chunks count as snapshots do. A client may be waiting for a single payload.
+/// Applies the snapshots' rate limit to a reply. A single payload is exempt, because a client may
+/// be waiting for it.
 async fn paced(deps: &GroupDeps, records: Vec<Bytes>) -> pb::PayloadReply {
     if records.len() > 1 {
         deps.throttle.pass(records.iter().map(Bytes::len).sum()).await;

@@ -1,6 +1,8 @@
-//! Exchanges the ends of logs and single entries between replicas, to repair damaged logs.
+//! Lets a replica with a damaged log query the logs of its peers, and answers such queries.
 //!
-//! Only the log answers. So a parked or damaged replica helps, too, and stays closed.
+//! A reply has the peer's term, its last entry, and copies of the requested entries.
+//! `open/repair.rs` decides what to do with them. The reply comes from the files, not from
+//! openraft, so a parked or damaged replica can answer without opening.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -17,7 +19,7 @@ use crate::store::ANSWER_BYTES;
 use crate::types::{GroupId, NodeId};
 use crate::wal::GroupLog;
 
-/// The entries or payloads that one request may name.
+/// The limit on the entries or payloads that one request asks for.
 pub(super) const WANTED_MAX: usize = 1_024;
 
 /// Describes this node's log of a group, and reads the wanted entries.
@@ -67,8 +69,8 @@ fn entry(log: &GroupLog, index: u64) -> Option<Bytes> {
     log.read(index..index.saturating_add(1), 0).ok()?.bodies.pop()
 }
 
-/// The term of a log's vote, its last entry, and whether that is damaged. A damaged one gets the
-/// vote's term. Blocks on the disk.
+/// Reads the term of a log's vote, its last entry, and whether that entry is damaged. A damaged
+/// entry is reported with the vote's term. The call blocks on the disk.
 pub(super) fn end(log: &GroupLog) -> io::Result<(u64, Option<LogId>, bool)> {
     let term = log.vote().map(decode_vote).transpose()?.map_or(0, |vote| vote.leader_id.term);
     let Some(last) = log.last_index() else {
@@ -80,7 +82,7 @@ pub(super) fn end(log: &GroupLog) -> io::Result<(u64, Option<LogId>, bool)> {
     })
 }
 
-/// Asks the other replicas of a group. A node that fails once is not asked again.
+/// A client for the other replicas of a group. A node that fails to answer is not queried again.
 pub(crate) struct Others<'a> {
     deps: &'a GroupDeps,
     group: GroupId,
@@ -93,7 +95,8 @@ impl<'a> Others<'a> {
         Others { deps, group, connections: BTreeMap::new(), silent: BTreeSet::new() }
     }
 
-    /// The end of a node's log, and the first of these entries. The node may be this one.
+    /// Requests the end of a node's log, and these entries. The reply may have only the first few.
+    /// The node may be this one.
     pub(crate) async fn log(&mut self, node: NodeId, indexes: &[u64]) -> Option<pb::LogReply> {
         let (peers, indexes) = (&self.deps.peers, indexes.to_vec());
         if node == peers.me() {
@@ -105,7 +108,8 @@ impl<'a> Others<'a> {
         self.answer(node, reply)
     }
 
-    /// The records of the first of these payloads on another node, if that is in this epoch.
+    /// Requests these payloads from another node, which must be in `epoch`. The reply may have only
+    /// the first few.
     pub(super) async fn payloads(
         &mut self,
         node: NodeId,

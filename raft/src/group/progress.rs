@@ -1,4 +1,8 @@
-//! Replication progress of this replica and, on a leader, of its followers.
+//! Reports how far a replica has come and, on a leader, how far its followers lag.
+//!
+//! It translates openraft's metrics into plain types, so that the rest of the node need not know
+//! openraft. A quiet group sends no Raft heartbeats, so the time of a follower's last contact also
+//! counts the heartbeats between the nodes.
 
 use std::time::Duration;
 
@@ -8,7 +12,7 @@ use openraft::async_runtime::WatchReceiver;
 use super::{Group, ProposeError};
 use crate::types::NodeId;
 
-/// A replica's progress.
+/// The extent of a replica's log, and how much of it is applied and checkpointed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     /// Index after the last log entry.
@@ -35,14 +39,15 @@ impl Group {
         }
     }
 
-    /// How long ago each of the others last answered, if it ever did; empty unless this node leads.
+    /// Returns how long ago each other replica last answered, if it ever did. The list is empty
+    /// unless this node leads.
     pub fn heard(&self) -> Vec<(NodeId, Option<Duration>)> {
         let metrics = self.metrics.borrow_watched();
         let Some(heartbeat) = &metrics.heartbeat else {
             return Vec::new();
         };
         let term = metrics.current_term;
-        // openraft counts the leader among them, with the time of its own last heartbeat.
+        // openraft lists the leader too, with the time of its own last heartbeat.
         let others = heartbeat.iter().filter(|(node, _)| **node != self.me);
         let heard = others.map(|(node, at)| {
             let answered = at.as_ref().map(|at| at.elapsed());
@@ -51,7 +56,7 @@ impl Group {
         heard.collect()
     }
 
-    /// This replica's progress.
+    /// Returns this replica's position in its log.
     pub fn progress(&self) -> Progress {
         let metrics = self.metrics.borrow_watched();
         Progress {
@@ -62,7 +67,7 @@ impl Group {
         }
     }
 
-    /// Index and term of the last log entry; none if there is none.
+    /// Returns the index and term of the last log entry, if there is one.
     pub fn last_entry(&self) -> Option<(u64, u64)> {
         let metrics = self.raft.data_metrics();
         let metrics = metrics.borrow_watched();
@@ -84,7 +89,7 @@ impl Group {
             .collect()
     }
 
-    /// The other replicas; none unless this node leads.
+    /// Returns the progress of the other replicas. The list is empty unless this node leads.
     pub fn followers(&self) -> Vec<Follower> {
         let metrics = self.metrics.borrow_watched();
         let (Some(replication), Some(heartbeat)) = (&metrics.replication, &metrics.heartbeat)
@@ -108,15 +113,16 @@ impl Group {
         followers.collect()
     }
 
-    /// How long ago this node sent the last heartbeat that a follower's node has answered, if it
-    /// counts for the group.
+    /// Returns the age of the last node heartbeat that a follower's node has answered, if the
+    /// follower's lease grant is still valid.
     fn heard_by_node(&self, term: u64, node: NodeId) -> Option<Duration> {
         let granted = self.acks.granted(term, node)?;
         let sent = self.deps.liveness.renewed(node, granted.epoch)?;
         Some(self.deps.env.uptime.uptime().saturating_sub(sent))
     }
 
-    /// When another node last requested a snapshot chunk, and of which transfer, if one is running.
+    /// Returns the time of the latest request for a snapshot chunk and the id of its transfer, if
+    /// one is running.
     pub fn last_asked_for_state(&self) -> Option<(tokio::time::Instant, u64)> {
         self.replica.senders().used()
     }
@@ -127,16 +133,16 @@ impl Group {
 pub struct Follower {
     /// The follower's node.
     pub node: NodeId,
-    /// Whether it has a vote.
+    /// Whether the follower is a voter, and not a learner.
     pub votes: bool,
-    /// The entries that it lacks; unknown until its first reply.
+    /// The number of entries that the follower lacks. It is unknown until the first reply.
     pub lag: Option<u64>,
     /// The age of the last request that it acknowledged; unknown until its first reply. Node
     /// heartbeats count too.
     pub heard: Option<Duration>,
 }
 
-/// The shorter of two times, if there is any.
+/// Returns the smaller of two ages, or the one that is known.
 pub(super) fn latest(one: Option<Duration>, other: Option<Duration>) -> Option<Duration> {
     one.into_iter().chain(other).min()
 }

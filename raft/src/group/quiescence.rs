@@ -1,8 +1,10 @@
-//! Quiescence: a quiet group relies on its nodes' heartbeats instead of its own (`node_liveness`).
+//! Lets an idle group stop its Raft heartbeats, so that thousands of groups cost no traffic.
 //!
-//! A follower grants a lease when it answers its leader's heartbeat. The leader sends heartbeats
-//! until every reachable follower has granted one. Entries are replicated as usual, and the commit
-//! index follows (`network/commit_notify.rs`). Once all followers know it, the group is quiet.
+//! A follower that answers its leader's heartbeat *grants a lease*: it will not vote or campaign
+//! while it hears the leader's node (`node_liveness`). The leader sends heartbeats until every
+//! reachable follower has granted a lease and knows the commit index. The group is then *quiet*,
+//! and relies on the heartbeats between the nodes. The node's heartbeat task calls [`Group::tick`]
+//! for replicas that are not quiet.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -20,22 +22,22 @@ use crate::types::NodeId;
 /// A replica's role, as the heartbeat task sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Role {
-    /// It leads in this term.
+    /// The replica leads in this term.
     Leads(u64),
-    /// It follows a leader, has just heard of one, or has no vote.
+    /// The replica follows a leader, has just heard from one, or is not a voter.
     Follows,
-    /// It could lead, and has not heard from a leader for one lease.
+    /// The replica could lead, and has not heard from a leader for one lease period.
     Leaderless,
 }
 
 /// How up to date a follower is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Known {
-    /// It has not granted a lease.
+    /// The follower has no valid grant.
     Less,
-    /// It knows the leader, but not the latest commit index.
+    /// The follower has granted a lease, but lacks the latest commit index.
     Leader,
-    /// It knows both.
+    /// The follower has granted a lease, and knows the latest commit index.
     All,
 }
 
@@ -51,26 +53,30 @@ impl Group {
         self.deps.cadence
     }
 
-    /// Call this before handling a message without entries. `None` if no lease may be granted.
+    /// Records the arrival of an append without entries. Call it before openraft handles the
+    /// append. Returns `None` during a vote, when no lease may be granted.
     pub(super) fn heartbeat(&self) -> Option<Heartbeat> {
         let mark = self.grant.mark()?;
         let come = self.deps.env.uptime.uptime();
         Some(Heartbeat { mark, come })
     }
 
-    /// Grants a lease to a leader whose heartbeat was accepted. Returns the epoch, or 0.
+    /// Grants a lease to a leader whose heartbeat was accepted. Returns the grant's liveness epoch,
+    /// or 0 if there is no grant.
     pub(super) fn follow(&self, heartbeat: Heartbeat, leader: LeaderId) -> u64 {
         let Some(epoch) = self.deps.liveness.epoch_for(leader.voted_for) else {
             return 0;
         };
-        // A replica does not campaign for one lease after a heartbeat. From now on it will not.
+        // The heartbeat keeps this replica from campaigning for one lease period. The grant must
+        // begin within that period, so that there is no gap.
         let passed = self.deps.env.uptime.uptime().saturating_sub(heartbeat.come);
         let to = GrantedTo { leader: leader.voted_for, term: leader.term, epoch };
         let has_pledged = passed < self.lease && self.grant.make(heartbeat.mark, to);
         if has_pledged { epoch } else { 0 }
     }
 
-    /// Notes that a leader was heard, or that this replica voted.
+    /// Records that a leader was heard or that this replica voted, which postpones its next
+    /// campaign.
     pub(super) fn note_leader(&self) {
         let now = self.deps.env.uptime.uptime().as_millis() as u64;
         self.heard_ms.store(now, Ordering::Relaxed);
@@ -97,7 +103,7 @@ impl Group {
         }
         self.dirty_flag.note();
         if matches!(role, Role::Leads(_)) && !self.is_parking.load(Ordering::Acquire) {
-            // Its queue is full; the next tick retries.
+            // If openraft's queue is full, the next tick retries.
             let _ = self.raft.trigger().heartbeat().now_or_never();
         }
         role
@@ -133,8 +139,8 @@ impl Group {
         now >= heard + self.lease && !self.is_in_restart_lease() && self.may_lead()
     }
 
-    /// Whether a follower needs a heartbeat of this leader. A new commit index is sent by itself
-    /// (`network/commit_notify.rs`). If that was lost, a heartbeat brings it.
+    /// Whether a follower needs a heartbeat from this leader. Replication normally delivers a new
+    /// commit index (`network/commit_notify.rs`), so a heartbeat does that only if it is overdue.
     fn owes_heartbeat(&self, term: u64) -> bool {
         let last = self.last_entry().map_or(0, |(index, _)| index + 1);
         match self.followers_know(term) {
@@ -151,11 +157,11 @@ impl Group {
         }
     }
 
-    /// The least that any reachable follower knows.
+    /// Returns the state of the least up-to-date follower that is reachable.
     fn followers_know(&self, term: u64) -> Known {
         let last = self.last_entry().map_or(0, |(index, _)| index + 1);
         let knows = |node: NodeId| {
-            // Its next grant will be in another epoch.
+            // A disconnected node is ignored. It gets heartbeats again when it reconnects.
             if node == self.me || !self.deps.peers.is_connected(node) {
                 return Known::All;
             }
@@ -172,20 +178,21 @@ impl Group {
         least.unwrap_or(Known::All)
     }
 
-    /// Records a follower's report: the term of its grant, and its applied entries. Returns whether
-    /// this node leads in that term.
+    /// Handles a follower's report of the term of its grant, and of its applied entries. Returns
+    /// whether this node leads in that term.
     pub(crate) fn hear_of_follower(&self, node: NodeId, term: u64, applied: u64) -> bool {
         let leads = self.leads_in() == Some(term);
         let granted = self.acks.granted(term, node);
         if leads && granted.is_some_and(|by| applied < by.committed) {
-            // The replica may have been closed and opened again.
+            // The follower may have been reopened and lost the commit index, so it needs a
+            // heartbeat.
             self.acks.forget_grants(Some(node));
             self.dirty_flag.note();
         }
         leads
     }
 
-    /// Whether the node of the last leader is heard again, and may still lead.
+    /// Whether the last leader's node sends heartbeats again, so that it may still lead.
     pub(crate) fn may_hear_its_leader(&self) -> bool {
         let to = self.grant.to();
         to.is_some_and(|to| self.deps.liveness.epoch_for(to.leader).is_some())

@@ -1,6 +1,9 @@
-//! This node's copy of a group's state. openraft writes it, and any task may read it.
+//! This node's copy of a group's state: the state machine behind a lock.
 //!
-//! It also tracks the replica's checkpoints, and why it stopped.
+//! openraft applies entries to it, while any task may read it without going through openraft. Every
+//! read and update catches panics, so a bug in one machine stops only this replica (`quarantine`).
+//! The type also tracks the replica's checkpoints and outgoing snapshots, and the reason why it
+//! stopped.
 
 use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, OnceLock};
@@ -23,22 +26,22 @@ use crate::machine::{Machine, MachineKind};
 use crate::quarantine::{Broken, Cause, guarded};
 use crate::store::{StoreError, read_repaired};
 
-/// Pauses after checkpoints for which there was no space.
+/// The backoff after checkpoints that failed for lack of space.
 const NO_SPACE: Backoff = Backoff::new(Duration::from_secs(10), Duration::from_secs(160));
 
-/// The state of one replica.
+/// The state of one replica, shared between openraft and the tasks that read it.
 pub struct Replica {
     state: RwLock<State>,
     applied: watch::Sender<u64>,
-    /// The number of applied entries when it opened.
+    /// The number of applied entries when the replica opened.
     opened_with: u64,
     checkpointed: AtomicU64,
     checkpoints_under_way: AtomicUsize,
-    /// Until when no checkpoint is tried because one found no space, and the stored bytes then.
+    /// The end of the pause after a checkpoint found no space, and the machine's size at that time.
     no_space_until: Mutex<Option<(Instant, u64)>>,
     no_space_times: AtomicU32,
     lacks_good_copy: AtomicBool,
-    /// Whether this node followed when it last asked for a checkpoint.
+    /// Whether this node was a follower when it last started a checkpoint.
     follows: AtomicBool,
     unwritten: Mutex<Unwritten>,
     has_ended: AtomicBool,
@@ -96,10 +99,10 @@ impl Replica {
         }
     }
 
-    /// Reads the machine. Keep it short: the next entry waits.
+    /// Reads the machine. `read` must be quick, because it blocks the next entry.
     ///
-    /// A panic of `read` breaks the replica; then `read` is called again, with what a broken
-    /// replica has instead of its machine (`Replica::break_off`).
+    /// If `read` panics, the replica stops. `read` is then called again on an empty machine, or on
+    /// the unchanged machine in the case of the catalog.
     pub fn read<T>(&self, mut read: impl FnMut(&Machine) -> T) -> T {
         match guarded(|| read(&self.state.read().machine)) {
             Ok(value) => value,
@@ -125,7 +128,7 @@ impl Replica {
         self.applied.borrow().saturating_sub(self.opened_with)
     }
 
-    /// Its outgoing snapshot transfers.
+    /// The snapshot transfers that this replica is sending.
     pub(super) fn senders(&self) -> &SnapshotSenders {
         &self.senders
     }
@@ -135,7 +138,7 @@ impl Replica {
         &self.ledger
     }
 
-    /// Slices of this state that may wait for their digest.
+    /// Limits the slices of this state that wait for their digest (`verify`).
     pub(super) fn slices(&self) -> &Arc<Semaphore> {
         &self.slices
     }
@@ -148,10 +151,11 @@ impl Replica {
         read(&self.state.read())
     }
 
-    /// Changes the state. `index` is that of the entry that does it, if one does.
+    /// Changes the state. `index` names the entry that is being applied, if any, for the report of
+    /// a panic.
     ///
     /// # Errors
-    /// If `change` panics, which breaks the replica, or if it has ended before.
+    /// If `change` panics, which stops the replica, or if the replica has stopped before.
     pub(super) fn update<T>(
         &self,
         index: Option<u64>,
@@ -159,7 +163,7 @@ impl Replica {
     ) -> std::io::Result<T> {
         let changed = guarded(|| {
             let mut state = self.state.write();
-            // Under the lock, as the machine is dropped when the replica breaks.
+            // This is checked under the lock, because a replica that stops replaces its machine.
             (!self.has_ended()).then(|| change(&mut state))
         });
         self.note_update();
@@ -186,13 +190,13 @@ impl Replica {
         }
     }
 
-    /// Publishes the applied index. Call it after [`Replica::update`], outside the lock.
+    /// Publishes the applied index. Call it after [`LocalReplica::update`], outside the lock.
     pub(super) fn announce(&self) {
         let now = self.view(|s| next_index(&s.applied));
         self.applied.send_if_modified(|known| std::mem::replace(known, now) != now);
     }
 
-    /// Whether nothing will be applied any more.
+    /// Whether the replica has stopped applying entries for good.
     pub(in crate::group) fn has_ended(&self) -> bool {
         self.has_ended.load(Ordering::Acquire)
     }
@@ -204,8 +208,8 @@ impl Replica {
         self.note_update();
     }
 
-    /// Reads this replica's files, and waits for the repair of any damage. If intact bytes make no
-    /// sense, the replica stops and is later rebuilt from a snapshot.
+    /// Reads this replica's files, and waits for the repair of any damage. If bytes with a valid
+    /// checksum cannot be decoded, the replica stops and is later rebuilt from a snapshot.
     pub(in crate::group) async fn read_files<T: Send + 'static>(
         &self,
         io: &Io,
@@ -218,7 +222,7 @@ impl Replica {
                 self.fail(&std::io::Error::other(reason));
                 Err(ProposeError::Stopped)
             }
-            // This says nothing about the files.
+            // The read never started, so the files may be intact.
             Err(error) => {
                 tracing::error!(%error, "cannot start a read of a replica's files");
                 Err(ProposeError::Busy)
@@ -277,7 +281,7 @@ impl Replica {
     /// Ends the replica and leaves an empty machine.
     pub(in crate::group) fn take_machine(&self) -> Machine {
         let mut state = self.state.write();
-        // Under the lock: nothing is applied to the empty one.
+        // The flag is set under the lock, so that no entry is applied to the empty machine.
         self.has_ended.store(true, Ordering::Release);
         let kind = state.machine.kind();
         let machine = std::mem::replace(&mut state.machine, Machine::new(kind));
@@ -304,7 +308,8 @@ impl Replica {
         *self.no_space_until.lock() = Some((Instant::now() + pause, bytes));
     }
 
-    /// Changes from before the last cut that no checkpoint has. Only the store's writer uses them.
+    /// The changes that were taken for a checkpoint but not written. Only the checkpoint's writer
+    /// uses them.
     pub(in crate::group) fn unwritten(&self) -> MutexGuard<'_, Unwritten> {
         self.unwritten.lock()
     }
@@ -317,12 +322,13 @@ impl Replica {
         })
     }
 
-    /// Notes this node's role, before it asks for a checkpoint.
+    /// Records this node's role before a checkpoint, for `reads_payloads`.
     pub(in crate::group) fn note_role(&self, follows: bool) {
         self.follows.store(follows, Ordering::Relaxed);
     }
 
-    /// Whether the payloads of a checkpoint are worth keeping in memory. Clients read the leader's.
+    /// Whether payloads are worth keeping in memory after a checkpoint. Clients read only from the
+    /// leader.
     pub(in crate::group) fn reads_payloads(&self) -> bool {
         !self.follows.load(Ordering::Relaxed)
     }
@@ -332,8 +338,7 @@ impl Replica {
         self.checkpoints_under_way.load(Ordering::Relaxed) > 0
     }
 
-    /// Whether a durable checkpoint has everything that this state has. It is asked for under the
-    /// state's lock.
+    /// Whether a durable checkpoint has everything in `state`. Call it under the state's lock.
     pub(in crate::group) fn is_checkpointed(&self, state: &State) -> bool {
         !self.is_checkpointing() && next_index(&state.applied) == self.checkpointed()
     }
@@ -349,7 +354,7 @@ fn next_index(last: &Option<LogId>) -> u64 {
     last.as_ref().map_or(0, |id| id.index + 1)
 }
 
-/// Says that a checkpoint is being written, as long as it lives.
+/// Marks a checkpoint as in progress until this value is dropped.
 pub(in crate::group) struct Checkpointing(Arc<Replica>);
 
 impl Checkpointing {

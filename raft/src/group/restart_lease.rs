@@ -1,4 +1,4 @@
-//! A follower honours its leader's lease across a restart.
+//! Decides whether a replica may vote now, and makes it honour its leader's lease across a restart.
 //!
 //! openraft forgets the lease on restart. A follower that came back at once could then elect a new
 //! leader while the old one still serves reads. So a former follower neither votes nor campaigns
@@ -11,8 +11,9 @@ use super::types::TypeConfig;
 use crate::node_liveness::Ballot;
 
 impl Group {
-    /// Starts a vote. `None` if this replica has granted a lease, or leads with one. Also if it may
-    /// have lost an entry that the candidate lacks.
+    /// Starts a vote, or returns `None` if this replica must reject the request. It must do so
+    /// while it has granted a lease or leads with one, or if the candidate lacks an entry that this
+    /// replica may have lost.
     pub(super) fn begin_ballot(&self, request: &VoteRequest<TypeConfig>) -> Option<Ballot> {
         if self.violates_restart_lease(request)
             || request.last_log_id < self.floor

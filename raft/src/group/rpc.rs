@@ -1,4 +1,9 @@
-//! Handles requests from the other replicas.
+//! Handles the requests that an open replica gets from its peers: appends, votes, leadership
+//! transfers, read indexes, and the calls for snapshots and repairs.
+//!
+//! It is the receiving end of `network`. Before openraft sees a request, this file applies the
+//! checks that openraft lacks: the sender's epoch, the WAL's free space, and the leases that this
+//! replica has granted.
 
 use std::io;
 use std::sync::Arc;
@@ -19,7 +24,7 @@ impl ReplicaService for Group {
             let is_question = matches!(message, Body::ReadIndex(_));
             let answer = match message {
                 Body::Append(append) => self.append(append).await,
-                // Boxed, so that the future of an append is not as large as theirs.
+                // The rare calls are boxed, so that they do not enlarge the future of each append.
                 Body::Vote(ballot) => self.vote(ballot).boxed().await,
                 Body::PreVote(ballot) => self.pre_vote(ballot).boxed().await,
                 Body::Transfer(transfer) => self.transfer(transfer).boxed().await,
@@ -163,7 +168,8 @@ impl Group {
         Ok(Body::TransferReply(pb::TransferReply { accepted: outcome.is_ok() }))
     }
 
-    /// The index up to which a reader must have applied, if this replica leads.
+    /// Replies with the read index if this replica leads, and otherwise with the leader that it
+    /// knows.
     async fn read_index_reply(&self) -> Body {
         let index = self.read_index_by_lease().await.ok();
         let leader = match index {

@@ -1,7 +1,8 @@
-//! openraft's runtime: tokio, with a random generator that tests can seed.
+//! The async runtime for openraft: tokio, with a random generator that tests can seed.
 //!
-//! openraft draws its election timeouts from this generator. The simulation seeds it with
-//! [`seed_thread`]. Otherwise the operating system seeds it at first use.
+//! openraft draws its election timeouts from this generator, and a simulation must repeat exactly
+//! from its seed. So the simulation calls [`seed_thread`]. In production, the operating system
+//! seeds the generator at its first use.
 
 use std::cell::Cell;
 use std::future::Future;
@@ -21,7 +22,7 @@ pub fn seed_thread(seed: u64) {
     SEED.set(Some(seed));
 }
 
-/// tokio, except for [`AsyncRuntime::thread_rng`].
+/// Delegates to openraft's tokio runtime, except for [`AsyncRuntime::thread_rng`].
 #[derive(Debug)]
 pub struct Runtime(TokioRuntime);
 

@@ -1,4 +1,8 @@
-//! Tracks which nodes are short of disk or memory. `backpressure.rs` acts on it.
+//! This node's table of the nodes that are short of disk or memory, and of their free space.
+//!
+//! The node fills it with its own measurements and the reports of its peers. Leaders consult it, so
+//! that they do not fill a follower's disk (`backpressure.rs`). The placement of new groups uses
+//! the free space. A shortage expires unless it is reported again.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -16,52 +20,52 @@ const FRESH: Duration = Duration::from_secs(5);
 /// The severity of a node's shortage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Shortage {
-    /// It is above a high watermark: these groups, of its largest resources, must not grow there.
-    /// Groups of bulk data are also listed when they have used their share of the disk.
+    /// The node is above a high watermark, so these groups of its largest resources must not grow
+    /// there. Groups of bulk data are also listed once they have used their share of the disk.
     Largest(BTreeSet<GroupId>),
-    /// It is full: no group may grow there.
+    /// The node is full, so no group may grow there.
     Full {
-        /// The free bytes of its disk and its log.
+        /// The free bytes of the node's disk and WAL.
         free_bytes: u64,
-        /// Whether its disk is below the high watermark.
+        /// Whether the disk is below the high watermark, so that only memory is short.
         only_memory: bool,
     },
 }
 
-/// What a node's disk can take before it reaches a limit. Placement goes by it.
+/// The bytes that a node's disk can take before it reaches a limit. Placement uses them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FreeSpace {
-    /// The bytes up to the low watermark.
+    /// The bytes that are left below the low watermark.
     pub bytes: u64,
-    /// The bytes up to the share of bulk data.
+    /// The bytes that are left of the share for bulk data.
     pub bulk_bytes: u64,
 }
 
 impl FreeSpace {
-    /// A node that reports nothing is taken to have room.
+    /// The value for a node without a report, which is assumed to have space.
     pub const UNKNOWN: FreeSpace = FreeSpace { bytes: u64::MAX, bulk_bytes: u64::MAX };
 
-    /// The bytes for a group of bulk data, or for another one.
+    /// Returns the bytes that are available to a group, which depends on whether it has bulk data.
     pub fn bytes_for(self, is_bulk: bool) -> u64 {
         self.bytes.min(if is_bulk { self.bulk_bytes } else { u64::MAX })
     }
 }
 
-/// The latest report of each node that is short of room. Clones share it.
+/// The latest report of each node that is short of disk or memory. Clones share the table.
 #[derive(Clone, Default)]
 pub struct Shortages(Arc<Reports>);
 
 #[derive(Default)]
 struct Reports {
     nodes: RwLock<BTreeMap<NodeId, (Shortage, Instant)>>,
-    /// Whether there is any report. Sends usually read only this.
+    /// Whether any node has a shortage. It lets a send skip the lock in the normal case.
     any: AtomicBool,
     free: RwLock<BTreeMap<NodeId, FreeSpace>>,
     snapshot_room: RwLock<Option<u64>>,
 }
 
 impl Shortages {
-    /// Records the state of a node, this one or another. `None` says that it has room.
+    /// Records the shortage of this node or of a peer. `None` means that the node has space.
     pub fn report(&self, node: NodeId, shortage: Option<Shortage>) {
         let now = Instant::now();
         let is_full = |shortage: &Shortage| matches!(shortage, Shortage::Full { .. });
@@ -111,12 +115,12 @@ impl Shortages {
         self.0.snapshot_room.read().unwrap_or(u64::MAX)
     }
 
-    /// Whether a node is [`Shortage::Full`].
+    /// Whether a node is [`NodeShortage::Full`].
     pub fn is_full(&self, node: NodeId) -> bool {
         self.free_bytes_if_full(node).is_some()
     }
 
-    /// Whether a group must not grow on a node, unless memory is known to be the only cause.
+    /// Whether a group must not grow on a node, for a reason other than memory alone.
     pub fn lacks_room_for(&self, node: NodeId, group: GroupId) -> bool {
         self.are_any() && self.stops(node, group) && !self.lacks_only_memory(node)
     }

@@ -1,5 +1,8 @@
-//! A replica's part in tiered storage: it completes reads from the bucket, and frees its files soon
-//! after an upload. The node uploads and deletes the objects.
+//! A replica's part in tiered storage, which moves old blocks from local files to a bucket.
+//!
+//! The node uploads and deletes the objects, and implements [`TierReader`], so this crate needs no
+//! client for an object store. A replica uses that trait to complete reads of tiered blocks. It
+//! also checkpoints soon after an upload, because only a checkpoint frees the local files.
 
 use super::{Group, ProposeError};
 use crate::env::BoxFuture;
@@ -9,25 +12,25 @@ use crate::types::GroupId;
 
 /// Reads the objects of tiered storage.
 pub trait Bucket: Send + Sync {
-    /// Supplies all that a read needs, within seconds. Otherwise it logs why, and fails with
-    /// [`ProposeError::Bucket`] or [`ProposeError::Damaged`].
+    /// Fetches the bytes that `read` needs, within seconds. On failure, it logs the reason and
+    /// returns [`ProposeError::Bucket`] or [`ProposeError::Damaged`].
     fn complete<'a>(
         &'a self,
         group: GroupId,
         read: &'a mut RemoteRead,
     ) -> BoxFuture<'a, Result<(), ProposeError>>;
 
-    /// What this node has found to be wrong.
+    /// Returns the problems that this node has found.
     fn health(&self) -> TierHealth;
 
-    /// Reads a whole object, and updates [`Bucket::health`]. Fails if the store does.
+    /// Reads a whole object, and updates [`TierReader::health`]. Fails if the store does.
     fn check(
         &self,
         group: GroupId,
         object: ObjectRef,
     ) -> BoxFuture<'_, Result<Option<DamagedObject>, String>>;
 
-    /// Removes an object that no reader needs from [`Bucket::health`].
+    /// Removes an object that no reader needs from [`TierReader::health`].
     fn forget(&self, group: GroupId, object: ObjectId);
 
     /// The bucket and prefix of this cluster's objects, if the node has tiered storage.
@@ -45,12 +48,12 @@ pub struct TierHealth {
     pub damaged: Vec<DamagedObject>,
 }
 
-/// An object that its group needs, and that the bucket does not have as it was uploaded.
+/// An object that its group needs, but that is missing from the bucket or differs from its upload.
 #[derive(Clone, Copy)]
 pub struct DamagedObject {
     /// The group that needs it.
     pub group: GroupId,
-    /// What the group knows of it.
+    /// The group's record of the object.
     pub object: ObjectRef,
     /// Whether the bucket has nothing under its name.
     pub is_missing: bool,
@@ -60,12 +63,12 @@ pub struct DamagedObject {
 #[derive(Default)]
 pub(super) struct LastUpload {
     sequence: u64,
-    /// A checkpoint of this many entries includes it.
+    /// The number of entries that a checkpoint must cover to include the upload.
     applied: u64,
 }
 
 impl Group {
-    /// A failure says nothing about the replica, which goes on.
+    /// Completes a read from the bucket. A failure affects only this read, not the replica.
     pub(super) async fn read_remote(&self, read: &mut RemoteRead) -> Result<(), ProposeError> {
         let bucket = self.deps.bucket.get().ok_or(ProposeError::Bucket)?;
         let Err(error) = bucket.complete(self.id, read).await else {

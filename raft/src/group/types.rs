@@ -1,4 +1,8 @@
-//! openraft's type parameters, chosen once.
+//! Chooses openraft's type parameters, and gives short names to the resulting types.
+//!
+//! All groups share one configuration, whatever their state machine, so openraft's generic code is
+//! compiled once. An entry's data is a [`BatchPayload`], which is a batch of commands. Applying it
+//! returns [`BatchReplies`].
 
 use std::fmt;
 use std::sync::Arc;
@@ -14,7 +18,7 @@ use crate::feature_level::Level;
 use crate::machine::Reply;
 use crate::types::NodeId;
 
-/// The limit on a message's length prefix.
+/// The longest varint, and so the longest length prefix of a protobuf message.
 const LENGTH_BYTES_MAX: usize = 10;
 
 openraft::declare_raft_types!(
@@ -43,7 +47,7 @@ pub struct Payload {
 enum Form {
     /// The batch as its leader built it.
     Formed(Arc<Batch>),
-    /// The batch as it was read.
+    /// The batch as it was read from the log or from a peer.
     Encoded {
         batch: Bytes,
         /// The encoded entry that it was decoded from, with its log id. Encoding that entry again
@@ -53,19 +57,19 @@ enum Form {
 }
 
 impl Payload {
-    /// An encoded [`Batch`] that needs this level.
+    /// Wraps an encoded [`Batch`] that needs feature level `level`.
     pub fn new(batch: Bytes, level: Level) -> Payload {
         let batch = Form::Encoded { batch, entry: None };
         Payload { batch, level }
     }
 
-    /// A batch that needs this level and is not encoded yet.
+    /// Wraps a batch that is not encoded yet.
     pub(super) fn formed(batch: Batch, level: Level) -> Payload {
         let batch = Form::Formed(Arc::new(batch));
         Payload { batch, level }
     }
 
-    /// An encoded batch as part of an entry with these bytes.
+    /// Wraps a batch together with the encoded `entry` that contains it.
     pub(super) fn of_entry(batch: Bytes, level: Level, log_id: LogId, entry: Bytes) -> Payload {
         let entry = Some((log_id, entry));
         let batch = Form::Encoded { batch, entry };
@@ -80,7 +84,7 @@ impl Payload {
         }
     }
 
-    /// The bytes of the entry with this log id, if it was read from them.
+    /// Returns the encoded entry that this batch was read from, if that entry had this log id.
     pub(super) fn entry(&self, log_id: &LogId) -> Option<Bytes> {
         match &self.batch {
             Form::Encoded { entry: Some((of, entry)), .. } => (of == log_id).then(|| entry.clone()),
@@ -88,7 +92,7 @@ impl Payload {
         }
     }
 
-    /// Appends the encoded batch to `buffer`, behind its length.
+    /// Appends the batch's length and then the encoded batch to `buffer`.
     pub(super) fn write(&self, buffer: &mut BytesMut) {
         let written = match &self.batch {
             Form::Formed(batch) => {
@@ -142,11 +146,11 @@ impl fmt::Display for Replies {
 
 /// A group's leader in one term.
 pub type LeaderId = openraft::alias::LeaderIdOf<TypeConfig>;
-/// A vote.
+/// A term, the node that a replica voted for in it, and whether that node was elected.
 pub type Vote = openraft::alias::VoteOf<TypeConfig>;
-/// A position in a log.
+/// An entry's term and index.
 pub type LogId = openraft::alias::LogIdOf<TypeConfig>;
-/// A log entry.
+/// A log entry: a batch, a membership change, or a new leader's blank entry.
 pub type Entry = openraft::alias::EntryOf<TypeConfig>;
 /// A group's members.
 pub type Membership = openraft::Membership<NodeId, EmptyNode>;
@@ -155,8 +159,8 @@ pub type StoredMembership = openraft::alias::StoredMembershipOf<TypeConfig>;
 /// The metadata of a snapshot.
 pub type SnapshotMeta = openraft::alias::SnapshotMetaOf<TypeConfig>;
 
-/// The log id of a term's entry.
+/// Builds the log id of the entry with this term and index.
 pub fn log_id(term: u64, index: u64) -> LogId {
-    // The node does not count: a term has one leader.
+    // The node id is ignored, because a term has only one leader.
     LogId { leader_id: LeaderId::new_committed(term, NodeId(0)), index }
 }

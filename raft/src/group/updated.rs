@@ -1,5 +1,9 @@
-//! Tracks which replicas changed, began a snapshot, or were opened, closed or broken. Workers skip
-//! the others (`groups/updates.rs`).
+//! Tracks which replicas were updated, so that the node's periodic workers can skip all others.
+//!
+//! An update is a change of state, the start of a snapshot transfer, or the opening, closing or
+//! failure of a replica. The replica raises its flag, which costs one atomic operation if it is
+//! raised already. Before a worker's pass, the raised flags are copied into the set of every
+//! worker. `groups/updates.rs` has the workers' side.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -9,7 +13,7 @@ use parking_lot::Mutex;
 
 use crate::types::GroupId;
 
-/// The updated replicas that one worker has yet to look at.
+/// The updated replicas that one worker has not checked yet.
 pub(crate) type Unseen = Mutex<BTreeSet<GroupId>>;
 
 /// The updated replicas of a node. Clones share it.
@@ -22,7 +26,7 @@ struct Shared {
     workers: Mutex<Vec<Weak<Unseen>>>,
 }
 
-/// Says that a replica was updated. A busy replica finds it raised, and takes no lock.
+/// Marks one replica as updated. A busy replica usually finds it raised, and then takes no lock.
 pub(super) struct Flag {
     group: GroupId,
     is_raised: AtomicBool,
@@ -40,7 +44,7 @@ impl Updated {
         self.flag(group).raise();
     }
 
-    /// A set that gets all further updates, until it is dropped.
+    /// Returns a set that receives all further updates, until it is dropped.
     pub(crate) fn subscribe(&self) -> Arc<Unseen> {
         let unseen = Arc::default();
         self.0.workers.lock().push(Arc::downgrade(&unseen));
@@ -52,7 +56,8 @@ impl Updated {
         let mut workers = self.0.workers.lock();
         let raised = std::mem::take(&mut *self.0.raised.lock());
         for flag in &raised {
-            // Not a store: reading the flag makes each update visible that found it raised.
+            // A swap also reads the flag, and so makes every update visible that found it raised. A
+            // store would not.
             flag.is_raised.swap(false, Ordering::AcqRel);
         }
         workers.retain(|unseen| {
@@ -63,7 +68,7 @@ impl Updated {
 }
 
 impl Flag {
-    /// To be called after the update.
+    /// Marks the replica as updated. Call it after the update.
     pub(super) fn raise(self: &Arc<Self>) {
         if !self.is_raised.swap(true, Ordering::AcqRel)
             && let Some(node) = self.node.upgrade()

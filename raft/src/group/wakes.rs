@@ -1,4 +1,9 @@
-//! Forwards the wakes of all groups to the node's workers.
+//! Delivers the wakes of all state machines to the node's background workers.
+//!
+//! A state machine does no I/O. When an entry creates work, such as a message in the outbox, the
+//! machine emits a [`Wake`]. Each worker subscribes to the kinds that it handles, and gets the set
+//! of groups to check. So no worker has to poll thousands of groups. `groups/listener.rs` has the
+//! workers' side.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Weak};
@@ -9,10 +14,10 @@ use tokio::sync::Notify;
 use crate::machine::Wake;
 use crate::types::GroupId;
 
-/// Groups that wait for one worker. If there are more, it has to look at all groups.
+/// The limit on the groups that are listed for one worker. Beyond it, the worker checks all groups.
 const WOKEN_MAX: usize = 10_000;
 
-/// The workers that listen.
+/// The listeners of all workers. Clones share the list.
 #[derive(Clone, Default)]
 pub(crate) struct Wakes(Arc<Mutex<Vec<Weak<WakeListener>>>>);
 
@@ -23,7 +28,7 @@ pub(crate) struct WakeListener {
     changed: Notify,
 }
 
-/// The groups to look at.
+/// The groups that a worker must check.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Woken {
     These(BTreeSet<GroupId>),
@@ -31,7 +36,7 @@ pub(crate) enum Woken {
 }
 
 impl Wakes {
-    /// Subscribes to the wakes that `hears` selects, until the listener is dropped.
+    /// Subscribes to the wakes that `wakes_on` selects, until the listener is dropped.
     pub(crate) fn listen(&self, hears: fn(Wake) -> bool) -> Arc<WakeListener> {
         let listener = Arc::new(WakeListener {
             hears,
@@ -42,7 +47,7 @@ impl Wakes {
         listener
     }
 
-    /// Forwards the wakes of an entry of `own`.
+    /// Forwards the wakes that an entry of the group `own` has emitted.
     pub(crate) fn tell(&self, own: GroupId, wakes: &BTreeSet<Wake>) {
         self.each(|listener| {
             let heard = wakes.iter().filter(|wake| (listener.hears)(**wake));
@@ -50,7 +55,7 @@ impl Wakes {
         });
     }
 
-    /// Wakes all workers for all groups, after entries were skipped.
+    /// Wakes all workers for all groups. An installed snapshot skips entries, and so their wakes.
     pub(super) fn tell_all(&self) {
         self.each(WakeListener::wake_all);
     }

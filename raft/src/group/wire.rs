@@ -1,4 +1,8 @@
-//! Converts openraft's types to peer messages and back.
+//! Converts between openraft's types and the protobuf messages of `proto/peer.proto`.
+//!
+//! The protocol between nodes must stay stable across versions of openraft, so openraft's own types
+//! are never serialised. This file also encodes the header that checkpoints and snapshots share:
+//! the last applied entry, the membership and the feature level.
 
 use std::io;
 
@@ -146,10 +150,11 @@ pub(crate) fn header_to(meta: &super::types::SnapshotMeta, level: Level) -> Byte
     .into()
 }
 
-/// Reads a header, if its state has a level of which this node knows, up to `known`.
+/// Decodes the header of a checkpoint or snapshot. `known` is this node's highest feature level.
 ///
 /// # Errors
-/// `Unsupported` with a [`LevelError`] for another level; `InvalidData` for what is no header.
+/// `Unsupported` for another format version, or with a [`LevelError`] for a level above `known`.
+/// `InvalidData` for a malformed header.
 pub(crate) fn header_from(
     bytes: &[u8],
     known: Level,

@@ -1,8 +1,8 @@
 //! Decides when a leader sends a new commit index to its followers.
 //!
 //! Clients read the catalog on every node, so its commit index is sent at once. Other groups are
-//! read on their leaders, so their index waits for the next append. Sending it alone would cost one
-//! more append per batch.
+//! read only on their leaders, so their commit index waits up to 2 seconds for the next entries.
+//! Sending it alone would cost one more append per batch.
 
 use std::time::Duration;
 
@@ -15,11 +15,12 @@ use super::follower_leases::{FollowerLeases, Urgency};
 use crate::group::types::{LogId, TypeConfig};
 use crate::types::NodeId;
 
-/// How long a new commit index waits for entries that go to the same follower. A queue with a
-/// message a second sends no commit index by itself.
+/// How long a new commit index waits for entries to the same follower. With this delay, a queue
+/// that gets one message a second never sends a commit index alone.
 const COMMIT_DELAY_MAX: Duration = Duration::from_secs(2);
 
-/// Since when followers have not known that the last entry is committed.
+/// The length of the log, and the uptime since which followers have lacked the commit index of its
+/// last entry.
 #[derive(Default)]
 pub(in crate::group) struct UnsentCommit(Mutex<(u64, Duration)>);
 
@@ -35,8 +36,8 @@ impl UnsentCommit {
 }
 
 impl FollowerLeases {
-    /// Times the requests to a follower. One that only carries a commit index is dropped if another
-    /// follows soon.
+    /// Pairs each request to a follower with its urgency, and delays those that carry only a commit
+    /// index. Such a request is dropped if another follows soon.
     pub(super) fn in_time<'s>(
         &'s self,
         follower: NodeId,
@@ -51,7 +52,8 @@ impl FollowerLeases {
                 }
                 match tokio::time::timeout(COMMIT_DELAY_MAX, requests.next()).await {
                     Ok(Some(next)) => request = next,
-                    // A heartbeat is alone in its stream. The commit index comes by another one.
+                    // Each heartbeat has its own stream. The replication stream brings the commit
+                    // index.
                     Ok(None) if self.has_previous(follower, &request) => break Urgency::Redundant,
                     Ok(None) | Err(_) => break self.urgency(follower, &request),
                 }
@@ -60,7 +62,7 @@ impl FollowerLeases {
         })
     }
 
-    /// Whether the follower has said that it has the entry before those of a request.
+    /// Whether the follower has acknowledged the entry that precedes those of `request`.
     fn has_previous(&self, follower: NodeId, request: &AppendEntriesRequest<TypeConfig>) -> bool {
         let term = request.vote.leader_id.term;
         let has = |previous: LogId| self.acks.has(term, follower, previous.index);

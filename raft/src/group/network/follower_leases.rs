@@ -1,8 +1,9 @@
-//! Answers redundant heartbeats locally.
+//! Classifies a leader's appends by urgency, so that redundant heartbeats need not be sent.
 //!
-//! openraft accepts a write only if a majority has answered recently, and a quiet group sends no
-//! heartbeats. But the leader's node has its own proof of the followers' support (`node_liveness`).
-//! With it, the heartbeat before the next write needs no round trip.
+//! openraft accepts a write only if a majority has answered recently, but a quiet group sends no
+//! heartbeats. Its first write would therefore wait for an extra round trip. However, node
+//! heartbeats already prove that a follower still supports the leader (`node_liveness`). With that
+//! proof, the leader answers openraft's heartbeat locally.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -17,14 +18,14 @@ use crate::group::types::TypeConfig;
 use crate::node_liveness::{LeaseGrant, NodeLiveness};
 use crate::types::{GroupId, NodeId};
 
-/// The followers that support this leader, by the heartbeats of their nodes.
+/// Determines from the node heartbeats which followers still support this leader.
 pub(in crate::group) struct FollowerLeases {
     group: GroupId,
     pub(super) acks: Arc<LeaderLease>,
     liveness: Arc<NodeLiveness>,
     /// The grant of this node's own replica.
     pub(in crate::group) grant: Arc<LeaseGrant>,
-    /// See [`crate::group::Group::hand_over`].
+    /// The last term in which this node began a leadership transfer.
     pub(in crate::group) given_up: Arc<AtomicU64>,
     uptime: Arc<dyn Uptime>,
     lease: Duration,
@@ -33,11 +34,13 @@ pub(in crate::group) struct FollowerLeases {
 /// How soon a request to a follower has to be sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Urgency {
-    /// Not at all: the follower has the same log, knows the commit index, and supports the leader.
+    /// The request need not be sent. The follower has the same log, knows the commit index, and
+    /// supports the leader.
     Redundant,
-    /// It only carries a new commit index. It can wait for another message to the same node.
+    /// The request carries only a new commit index, and can wait for another message to the same
+    /// node.
     Deferrable,
-    /// Now: it has entries, or is to renew the follower's support.
+    /// The request must be sent now, because it has entries or must renew the follower's support.
     Urgent,
 }
 
@@ -73,7 +76,7 @@ impl FollowerLeases {
             return Urgency::Urgent;
         };
         let renewed = self.liveness.renewed(follower, granted.epoch);
-        // openraft treats a local answer as current, and counts a whole lease from it.
+        // openraft counts a whole lease from a local answer, so the proof must be recent.
         let is_fresh = |sent| self.uptime.uptime().saturating_sub(sent) < self.lease / 2;
         if !renewed.is_some_and(is_fresh) {
             return Urgency::Urgent;
@@ -124,7 +127,7 @@ pub(super) mod tests {
         (leases, time)
     }
 
-    /// A heartbeat that speaks of the entries before `committed`, which all are.
+    /// A heartbeat for a log of `committed` entries, all of which are committed.
     pub(in super::super) fn heartbeat(
         term: u64,
         committed: u64,

@@ -1,4 +1,9 @@
-//! Implements openraft's network traits on top of the peer links.
+//! Implements openraft's network traits: sends one group's appends, votes and snapshot offers.
+//!
+//! The calls travel on the links that all groups of a node share (`peers`), and `rpc.rs` answers
+//! them on the other node. Each reply also updates the leader's lease. To save work, the submodules
+//! skip redundant heartbeats (`follower_leases.rs`), delay commit indexes (`commit_notify.rs`), and
+//! combine appends to followers that a commit does not need (`thrifty_replication.rs`).
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -39,15 +44,15 @@ pub(super) use follower_leases::FollowerLeases;
 use follower_leases::Urgency;
 pub(super) use thrifty_replication::ThriftyReplication;
 
-/// A follower that has not answered an append for this long is asked again. It is far longer than
-/// an fdatasync on a busy disk; a broken connection is noticed sooner by the connection.
+/// The timeout for an append. It is far longer than an fdatasync on a busy disk. The link detects a
+/// broken connection by itself.
 const APPEND_DEADLINE: Duration = Duration::from_secs(3);
-/// An append gets more time for its entries, as if they travelled at this speed. Otherwise a slow
-/// link would be sent a large entry again and again.
+/// The timeout grows with an append's size, at this speed. Otherwise a large entry would time out
+/// on a slow link again and again.
 const APPEND_BYTES_PER_MS: u64 = 1 << 10;
-/// Appends that may be under way to one follower of one group.
+/// The limit on unanswered appends to one follower of one group.
 const APPENDS_IN_FLIGHT_MAX: usize = 16;
-/// Pauses after a failure, up to the last.
+/// The pauses after consecutive failures. The last one repeats.
 const BACKOFF: [Duration; 4] = [
     Duration::from_millis(20),
     Duration::from_millis(50),
@@ -57,7 +62,7 @@ const BACKOFF: [Duration; 4] = [
 
 type RpcError = RPCError<TypeConfig>;
 
-/// Makes connections for one group.
+/// Creates one group's connections to its other replicas.
 #[derive(Clone)]
 pub(super) struct Network {
     pub(super) group: GroupId,
@@ -115,10 +120,11 @@ pub(super) struct Connection {
     dirty_flag: Arc<DirtyFlag>,
     log: GroupLog,
     thrifty: Option<ThriftyReplication>,
-    /// Whether a majority had its last entries before it.
+    /// Whether a majority had the follower's last entries before it did, so that commits do not
+    /// need it.
     is_spare: watch::Sender<bool>,
-    /// Heartbeats take the control link. They may overtake entries: they name only an entry that
-    /// the follower has acknowledged.
+    /// Heartbeats use the control link. They may overtake entries, because they name only an entry
+    /// that the follower has acknowledged.
     is_for_heartbeats: bool,
     superseded: watch::Sender<u64>,
 }
@@ -163,7 +169,7 @@ impl Connection {
         deferrable: bool,
     ) -> impl Future<Output = Result<StreamAppendResult<TypeConfig>, RpcError>> + Send + use<> {
         let (acks, target, term) = (self.acks.clone(), self.target, request.vote.leader_id.term);
-        // The follower does not have the entries that come next yet.
+        // A follower can use the commit index only up to the entries that it already has.
         let known = request.prev_log_id.min(request.leader_commit);
         let committed = known.map_or(0, |last| last.index + 1);
         let sent = self.uptime.uptime();
@@ -215,7 +221,8 @@ impl Connection {
             let reply = reply.await?;
             match &reply {
                 Ok(Some(last)) => {
-                    // In this order: otherwise two followers could each take the other for first.
+                    // This comes before the match is recorded. Otherwise two followers could each
+                    // count the other as faster, and both become spares.
                     if Some(*last) != previous {
                         self.note_appended(leader, last.index);
                     }
@@ -223,7 +230,8 @@ impl Connection {
                 }
                 Err(StreamAppendError::Conflict(at)) => {
                     if let Some(lost) = self.acks.lacks(leader.term, self.target, at.index) {
-                        // Boxed: it is rare, and would enlarge each append's future.
+                        // This rare case is boxed, so that it does not enlarge each append's
+                        // future.
                         Box::pin(self.repair.found(self.group, self.target, lost, at.index)).await;
                     }
                 }
@@ -233,7 +241,7 @@ impl Connection {
         }
     }
 
-    /// The follower has appended entries up to `index`. Notes whether their commit needed that.
+    /// Records whether the follower is a spare: whether a majority had entry `index` before it did.
     fn note_appended(&self, leader: LeaderId, index: u64) {
         let Some(thrifty) = &self.thrifty else { return };
         let is_spare = thrifty.spares(self.target, |node| match node == leader.voted_for {
@@ -259,8 +267,8 @@ impl Connection {
     }
 }
 
-/// A replica that had nothing yet when it was asked may answer in another epoch. Its term must not
-/// be adopted.
+/// Rejects a reply from another epoch, so that openraft does not adopt its term. A replica that had
+/// no data when it was asked may send such a reply.
 fn same_epoch(answered: &Vote, term: u64) -> Result<(), RpcError> {
     // A replica that has never voted answers in epoch 0, and its term does not count.
     let theirs = answered.leader_id.term;
@@ -274,7 +282,8 @@ fn unreachable(error: &CallError) -> RpcError {
     Unreachable::new(error).into()
 }
 
-/// openraft retries after a pause, as for a node that is down.
+/// The error for an append that backpressure withholds. openraft retries after a pause, as it does
+/// for a node that is down.
 fn held_back() -> Unreachable<TypeConfig> {
     Unreachable::new(&AnyError::error("the follower's node is full"))
 }

@@ -1,9 +1,9 @@
 //! Thrifty replication: a busy group sends each entry at once only to a majority.
 //!
 //! Each append costs a follower a read, a sync and a reply, however small it is. A follower is a
-//! **spare** if a majority had its last entries before it. A spare gets all new entries in one
-//! append after a pause. If a voter of that majority stalls, the spare overtakes it and takes its
-//! place. So a stall delays commits by one pause at most.
+//! **spare** if a majority had its last entries before it did. A spare gets all new entries in one
+//! append after a pause. If a voter of that majority stalls, the spare overtakes it and replaces it
+//! in the majority. So a stall delays commits by one pause at most.
 //!
 //! This only delays messages: Raft's rules for commits are untouched. The term is from Moraru,
 //! Andersen and Kaminsky, "There Is More Consensus in Egalitarian Parliaments", 2013.
@@ -21,8 +21,8 @@ use tokio::sync::watch;
 use crate::group::types::{StoredMembership, TypeConfig};
 use crate::types::NodeId;
 
-/// Entries that a pause is meant to gather. More would save little, and leadership is not
-/// transferred to a follower that is far behind.
+/// The number of entries that should arrive during one pause. More would save little, and a
+/// follower that is far behind cannot take over the leadership.
 const PAUSE_ENTRIES: u32 = 8;
 /// Bounds of the time between two appends to a spare.
 const PAUSE_MIN: Duration = Duration::from_millis(1);
@@ -30,12 +30,13 @@ const PAUSE_MAX: Duration = Duration::from_millis(20);
 
 type Request = AppendEntriesRequest<TypeConfig>;
 
-/// The members of a group while it is thrifty. Its proposer decides that with each batch.
+/// Holds the group's members while thrifty replication is on. The proposer turns it on or off with
+/// each batch.
 #[derive(Clone, Default)]
 pub(in crate::group) struct ThriftyReplication(Arc<Mutex<Option<Arc<StoredMembership>>>>);
 
 impl ThriftyReplication {
-    /// With `None`, all followers get each entry at once.
+    /// Turns thrifty replication on, or off with `None`.
     pub(in crate::group) fn set(&self, members: Option<Arc<StoredMembership>>) {
         *self.0.lock() = members;
     }
@@ -55,8 +56,8 @@ impl ThriftyReplication {
     }
 }
 
-/// The requests to one follower, with pauses while it is a spare. openraft builds a request when it
-/// is asked for one, so the request after a pause has all entries of that time.
+/// Inserts pauses between the requests to a follower while it is a spare. openraft builds a request
+/// when the stream is polled, so the request after a pause has all entries that arrived meanwhile.
 pub(super) fn paced(
     requests: impl Stream<Item = Request> + Unpin,
     is_spare: watch::Receiver<bool>,
@@ -96,7 +97,7 @@ mod tests {
     use super::*;
     use crate::group::types::{Entry, Membership, log_id};
 
-    /// Nodes sync an entry in this order; gives those that are spares.
+    /// Returns the nodes that are spares if the nodes sync an entry in this order.
     fn spares(thrifty: &ThriftyReplication, order: &[u64]) -> Vec<u64> {
         let is_spare =
             |at: &usize| thrifty.spares(NodeId(order[*at]), |node| order[..=*at].contains(&node.0));

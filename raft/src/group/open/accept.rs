@@ -1,9 +1,10 @@
-//! Gives up what no replica has any more, so that a damaged replica can begin a new epoch.
+//! Accepts the loss of data that no replica has any more, so that a damaged replica can start a new
+//! epoch (`group/epoch.rs`). Only an operator's command leads here.
 //!
-//! The entries after a lost one are still applied, but their machine first skips its numbers. An
-//! old receipt handle or position can then not hit a message that it never meant. So a message may
-//! be delivered again, but none is deleted by mistake. The catalog's later entries are dropped
-//! instead, because they name groups by their numbers.
+//! The entries after a lost one are still applied, but the machine first raises its counters. An
+//! old receipt handle or position can then not refer to a different message. So a message may be
+//! delivered again, but none is deleted by mistake. The catalog's later entries are dropped
+//! instead, because they refer to groups by number.
 
 use std::io;
 
@@ -23,7 +24,7 @@ use crate::machine::{MachineKind, Skip};
 use crate::store::StoreError;
 use crate::types::GroupId;
 
-/// What a closed replica has lost. It asks no other replica, and repairs nothing.
+/// Lists what a closed replica has lost. It queries no other replica.
 pub(crate) async fn assess(
     deps: &GroupDeps,
     id: GroupId,
@@ -40,7 +41,8 @@ pub(crate) async fn assess(
     Ok(lost)
 }
 
-/// Makes a closed replica whole with what is left of it, before it begins `epoch`. Safe to retry.
+/// Rebuilds a closed replica from the data that is left, before it starts `epoch`. The call is safe
+/// to retry.
 pub(in crate::group) async fn accept_losses(
     deps: &GroupDeps,
     kind: MachineKind,
@@ -129,8 +131,8 @@ impl Opening<'_> {
         Ok(())
     }
 
-    /// Applies an entry as the state machine does. Numbers that were skipped already cover the
-    /// epochs in between.
+    /// Applies an entry as the state machine does. If `has_skipped`, the counters were already
+    /// raised for all epochs in between.
     fn apply(&self, replica: &Replica, entry: Entry, has_skipped: bool) -> io::Result<()> {
         let batch = match &entry.payload {
             EntryPayload::Normal(payload) => Some(Batch::decode(payload.batch())?),

@@ -1,5 +1,9 @@
-//! Opens a replica from its checkpoint and log. One that joins first fetches a snapshot, and a
-//! damaged one what it lacks.
+//! Opens a replica from its checkpoint and log, and returns the running [`Group`].
+//!
+//! A replica must not vote or serve while it lacks anything that it has acknowledged. So opening
+//! first repairs damage with the help of the other replicas (`repair.rs`, `payloads.rs`). A replica
+//! that joins a group first fetches a snapshot. Then `start.rs` starts openraft. If no copy of some
+//! data is left, an operator can accept the loss (`accept.rs`).
 
 use std::io;
 use std::sync::Arc;
@@ -74,14 +78,14 @@ pub enum OpenError {
     /// serve nor vote, so it stays closed. Retry later.
     #[error("the state of {0} is lost on this node, and no other replica has provided it yet")]
     NoState(GroupId),
-    /// It has lost something that no peer has provided yet. [`crate::groups::Groups::open`]
+    /// The replica has lost data that no peer has provided yet. [`crate::groups::Groups::open`]
     /// quarantines it, and returns [`OpenError::NoState`].
     #[error("the replica is damaged")]
     Damaged(Damage),
-    /// Its state machine or its files failed while it opened.
+    /// The replica's state machine or files failed while it opened.
     #[error("{}", .0.reason)]
     Broken(Broken),
-    /// It is out of service. See [`crate::groups::Groups::retry`].
+    /// The replica is out of service. See [`crate::groups::Groups::retry`].
     #[error(transparent)]
     Quarantined(#[from] Quarantine),
     /// The log and the checkpoint are inconsistent.
@@ -100,9 +104,9 @@ pub(crate) struct GroupDeps {
     pub(crate) timing: Timing,
     /// When the node sends heartbeats.
     pub(crate) cadence: Cadence,
-    /// See [`crate::store::BlobOptions`].
+    /// How much of a backlog's front stays in memory. See [`crate::store::BlobOptions`].
     pub(crate) front: u64,
-    /// The batches in flight.
+    /// Counts the batches of all groups.
     pub(crate) in_flight: InFlight,
     /// Counts followers that lost entries.
     pub(crate) reversions: Reversions,
@@ -126,20 +130,20 @@ pub(crate) struct GroupDeps {
     pub(crate) throttle: Arc<Throttle>,
 }
 
-/// How a replica was closed.
+/// The reason why a replica was last closed, which determines how it is opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Closed {
-    /// Unknown; the disk has everything that matters.
+    /// The reason is unknown, as after a restart. The files on disk are used as they are.
     Unknown,
-    /// It was parked, at that uptime.
+    /// The replica was parked at this uptime.
     Parked(Duration),
-    /// Its checkpoint is unreadable. It is ignored, and kept until a snapshot replaces it.
+    /// The checkpoint is unreadable. It is ignored, and kept until a snapshot replaces it.
     Unreadable,
-    /// It has lost something, and keeps the rest.
+    /// The replica has lost some data, and keeps the rest.
     Damaged,
 }
 
-/// A replica that is being opened.
+/// The inputs of one attempt to open a replica.
 struct Opening<'a> {
     deps: &'a GroupDeps,
     id: GroupId,
@@ -149,8 +153,8 @@ struct Opening<'a> {
     closed: Closed,
 }
 
-/// Opens the replica of `id`. `replicas` are asked once for the state if the checkpoint is lost, or
-/// if this node has nothing and joins the group.
+/// Opens this node's replica of group `id`. Each of `replicas` is asked once for a snapshot if the
+/// checkpoint is lost, or if this node has no data and joins the group.
 pub(crate) async fn open(
     deps: &GroupDeps,
     id: GroupId,
@@ -179,7 +183,7 @@ pub(crate) async fn open(
     if let Some(applied) = replica.as_ref().and_then(|r| r.view(|s| s.applied)) {
         cut_contradiction(&mut log, &applied).await?;
     }
-    // openraft's metrics lag by a moment.
+    // The epoch is kept separately, because openraft's metrics lag just after its start.
     let opened_in = (last.is_some() || vote.is_some()).then_some(own);
     let new_group: Option<&InitialMembers> = match origin {
         Origin::Bootstrap(initial) if is_new => Some(initial),
@@ -220,8 +224,8 @@ pub(super) async fn cut_contradiction(
 }
 
 impl Opening<'_> {
-    /// Asks each replica once for a snapshot of this epoch or later, starting with an interrupted
-    /// transfer.
+    /// Asks each replica once for a snapshot of `epoch` or later. The sender of an interrupted
+    /// transfer is asked first, so that the transfer can resume.
     async fn fetch_from_any(
         &self,
         wanted: Wanted,
@@ -276,6 +280,7 @@ impl Opening<'_> {
     }
 }
 
+/// Loads a replica's state from its checkpoint. Returns `None` if it has no checkpoint.
 pub(in crate::group) async fn load(
     deps: &GroupDeps,
     id: GroupId,
@@ -303,8 +308,9 @@ pub(in crate::group) async fn load(
     Ok(Some(Replica::with(machine, meta)))
 }
 
-/// The quarantine cause for a checkpoint error that affects only this group. An unreadable disk
-/// block may really be a failed store; writing the replacement then fails and stops the node.
+/// Returns the quarantine cause if a checkpoint error affects only this group. An unreadable disk
+/// block may really mean that the whole store has failed. Writing the replacement then fails, which
+/// stops the node.
 fn unloadable(error: &StoreError) -> Option<Cause> {
     match error {
         StoreError::Panicked(_) => Some(Cause::Entry),
@@ -325,7 +331,8 @@ mod tests {
     use super::*;
     use crate::wal::WalOptions;
 
-    /// A log of terms from index 1 on, purged up to `purged`.
+    /// Creates a log whose entries from index 1 on have these `terms`, and purges it up to
+    /// `purged`.
     async fn log(dir: &std::path::Path, terms: &[u64], purged: u64) -> LogStore {
         let env = Env::real().unwrap();
         let wal = Wal::open(&env, dir, WalOptions::default()).unwrap();

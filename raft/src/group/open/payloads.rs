@@ -1,4 +1,9 @@
-//! Fetches the payloads of a replica's lost chunks from the other replicas, open or closed.
+//! Restores lost payloads of a closed replica from its peers, before the replica opens.
+//!
+//! A checkpoint refers to *chunks*: runs of payloads, such as message bodies, in separate files. If
+//! such a file is lost, the checkpoint still knows the payloads' numbers. Fetching only those
+//! payloads is cheaper than a snapshot, and also works if the peers are damaged and closed
+//! themselves.
 
 use std::collections::BTreeMap;
 
@@ -9,15 +14,15 @@ use crate::machine::{MachineKind, MessageRow, Stored};
 use crate::store::{BlobStore, Location, Restoring, StoreError};
 use crate::types::Millis;
 
-/// The blocks of a run that are in memory at a time.
+/// The blocks of a run are large, so only this many are fetched at a time.
 const BLOCKS_MAX: usize = 16;
 
 impl Opening<'_> {
-    /// Restores each lost chunk whose payloads all have a copy. Returns the payloads that have
-    /// none.
+    /// Restores each lost chunk whose payloads all have a copy. Returns the payloads without a
+    /// copy.
     ///
-    /// If it `accepts` their loss, it restores every chunk. A queue then loses those messages, and
-    /// placeholders stand in for anything else.
+    /// With `accepts_loss`, it restores every chunk. A queue then loses those messages, and other
+    /// machines get placeholders for them.
     pub(super) async fn restore_payloads(
         &self,
         others: &mut Others<'_>,
@@ -56,8 +61,8 @@ impl Opening<'_> {
                 continue;
             }
             restoring = self.step(restoring, |it, _| it.skip()).await?;
-            // The others may have dropped them since. A snapshot is tried before the rest is
-            // copied.
+            // The peers may have deleted these payloads since. So a snapshot is tried before the
+            // other chunks are copied.
             if self.closed != Closed::Damaged {
                 break;
             }
@@ -69,7 +74,8 @@ impl Opening<'_> {
     }
 
     /// Reads all payloads of a checkpoint of `epoch`, and patches the damaged ones. Returns those
-    /// that have no copy, and get a placeholder. A queue's are given up once it is open.
+    /// without a good copy, which get a placeholder. A queue's lost messages are left to be removed
+    /// once it is open.
     pub(super) async fn patch_payloads(
         &self,
         epoch: u64,
@@ -136,7 +142,8 @@ impl Opening<'_> {
         found
     }
 
-    /// Runs a step on the store's worker. A failed one frees what it has written.
+    /// Runs one step on the store's worker. If the disk is full, it frees what the chunk has used
+    /// so far.
     async fn step(
         &self,
         mut restoring: Restoring,

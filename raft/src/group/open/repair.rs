@@ -1,13 +1,14 @@
-//! Makes a replica whole before it opens. It keeps what is good, and gets the rest from the others.
+//! Repairs a replica's log and checkpoint before it opens, with data from its peers.
 //!
-//! A replica that lacks anything it has acknowledged stays closed, so it helps no candidate. The
-//! rules follow "Protocol-Aware Recovery for Consensus-Based Storage" (FAST 2018), section 3.4:
-//! - A damaged entry that the state covers is purged.
-//! - Any other comes from a replica that has it, or a snapshot covers it.
-//! - If no other replica ever had it, it was never committed, and is truncated.
-//! - If the end of the log is in doubt, the others tell the highest term and the last entry. One of
-//!   them must not be in doubt. Otherwise a loss would pass unnamed, and its numbers would be
-//!   reused.
+//! A replica that lacks anything it has acknowledged stays closed. Otherwise its vote could elect a
+//! leader that lacks committed entries. The rules follow "Protocol-Aware Recovery for
+//! Consensus-Based Storage" (FAST 2018), section 3.4:
+//! - A damaged entry that the checkpoint covers is purged.
+//! - Any other damaged entry is copied from a replica that has it, or replaced by a snapshot.
+//! - If no other replica ever had the entry, it was never committed, and is truncated.
+//! - If the log is *in doubt*, its end may be lost. The peers then report their highest term and
+//!   last entry. At least one of them must not be in doubt itself. Otherwise a loss could go
+//!   unnoticed, and the numbers of the lost messages would be issued again.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -28,7 +29,7 @@ use crate::store::StoreError;
 use crate::types::{GroupId, LogIndex, NodeId};
 use crate::wal::GroupLog;
 
-/// The state of a replica whose log goes on from it.
+/// A replica's state after the repair. The log continues this state without a gap.
 pub(super) struct Whole {
     pub(super) replica: Option<Replica>,
     /// See [`Group::floor`](crate::group::Group::floor).
@@ -36,11 +37,11 @@ pub(super) struct Whole {
 }
 
 impl Opening<'_> {
-    /// Loads the state, and repairs it and the log.
+    /// Loads the state, and repairs both the state and the log.
     pub(super) async fn make_whole(&self, log: &mut LogStore) -> Result<Whole, OpenError> {
         let mut others = Others::new(self.deps, self.id);
         let (mut replica, mut lost) = self.checkpoint(&mut others).await?;
-        // A shard's blocks may be the bytes of covered entries, so it tries to repair those, too.
+        // A shard's blocks may refer to the bytes of covered entries, so those are repaired too.
         let covered = applied_count(replica.as_ref());
         if self.kind == MachineKind::Shard
             && log.wal().damaged().first().is_some_and(|first| *first < covered)
@@ -71,7 +72,7 @@ impl Opening<'_> {
             purge_covered(log, Some(&*replica.insert(fetched))).await?;
         }
         if !self.deps.doubts.has(self.id) {
-            // A group that is newer than the doubt must not be in it after a restart.
+            // A group that was created after the loss must not count as in doubt after a restart.
             log.wal().end_doubt().map_err(io::Error::from)?;
             return Ok(Whole { replica, floor: None });
         }
@@ -81,14 +82,14 @@ impl Opening<'_> {
         }
     }
 
-    /// Loads the checkpoint. If it lacks payloads that no replica provides, it returns those.
+    /// Loads the checkpoint. If it lacks payloads that no replica provides, returns those instead.
     async fn checkpoint(
         &self,
         others: &mut Others<'_>,
     ) -> Result<(Option<Replica>, Vec<Loss>), OpenError> {
         match self.closed {
             Closed::Unreadable => return Ok((None, Vec::new())),
-            // A load does not read every list.
+            // Loading does not read every list of payloads, so it could miss the damage.
             Closed::Damaged => {}
             Closed::Unknown | Closed::Parked(_) => {
                 match load(self.deps, self.id, self.kind).await {
@@ -118,7 +119,7 @@ impl Opening<'_> {
             return Ok(log.wal().truncate_after(previous(before[0])).map_err(io::Error::from)?);
         }
         let needed = self.must_answer(log, replica).await?;
-        // Each other replica lacks this log's entries from this index on, if there is one.
+        // If set, no other replica has this log's entries from this index on.
         let mut unshared = (!needed.is_empty()).then_some(0);
         let asked: BTreeSet<NodeId> = needed.iter().chain(self.replicas).copied().collect();
         // This node comes first, because a read may have failed only once.
@@ -144,8 +145,8 @@ impl Opening<'_> {
         Ok(())
     }
 
-    /// Repairs what it can from one node. Returns the index from which that node certainly lacks
-    /// this log's entries.
+    /// Copies the damaged entries that `node` has. Returns the index from which that node certainly
+    /// lacks this log's entries.
     async fn copy_entries(
         &self,
         log: &GroupLog,
@@ -201,7 +202,7 @@ impl Opening<'_> {
             }
             next = next.max(end + 1);
         }
-        // The catalog's replicas are all addresses that this node has ever heard of.
+        // For the catalog, `replicas` lists every node that this one has ever heard of.
         if voters.is_empty() || self.id != GroupId::CATALOG {
             voters.extend(self.replicas);
         }
@@ -209,7 +210,8 @@ impl Opening<'_> {
         Ok(voters)
     }
 
-    /// Finds out what the lost end of the log can have had. `None` if too few replicas answer.
+    /// Asks the peers which term and last entry the lost end of the log can have had. Returns
+    /// `None` if too few of them answer.
     async fn clear_doubt(
         &self,
         log: &mut LogStore,
@@ -236,7 +238,8 @@ impl Opening<'_> {
             }
         }
         if !has_all || !has_certain {
-            // A majority without this replica knows all that counts.
+            // A confirmed leader's snapshot has every committed entry, so it can replace the
+            // answers.
             let Some(latest) = self.fetch_from_any(Wanted::Latest, own.unwrap_or(0)).await? else {
                 return Ok(None);
             };
@@ -247,14 +250,14 @@ impl Opening<'_> {
             probe.left(self.id);
         }
         if term > voted {
-            // It may have voted in that term, so it must grant no other vote in it.
+            // This replica may have voted in that term, so it must grant no other vote in it.
             let leader_id = LeaderId { term, voted_for: self.deps.peers.me() };
             log.save_vote(&Vote { leader_id, committed: false }).await?;
         }
         Ok(Some(Whole { replica, floor }))
     }
 
-    /// The term of the log's vote, and its last entry.
+    /// Reads the term of the log's vote, and the id of its last entry.
     pub(super) async fn end(&self, log: &LogStore) -> io::Result<(u64, Option<LogId>)> {
         let log = log.wal().clone();
         let (term, last, _) = self.deps.env.io.run(move || peer_logs::end(&log)).await??;
@@ -279,7 +282,7 @@ impl Opening<'_> {
     }
 }
 
-/// The entries between a state and the start of its log.
+/// Returns the indexes that are missing between a state and the start of its log.
 pub(super) fn gap(log: &GroupLog, replica: Option<&Replica>) -> std::ops::Range<u64> {
     applied_count(replica)..start(log)
 }
@@ -298,7 +301,8 @@ fn previous(index: u64) -> Option<LogIndex> {
     index.checked_sub(1).map(LogIndex)
 }
 
-/// Purges the log up to the state, if that covers damaged entries or a lost purge.
+/// Purges the log up to the state's last entry, if that removes damaged entries or restores a lost
+/// purge mark.
 pub(super) async fn purge_covered(
     log: &mut LogStore,
     replica: Option<&Replica>,

@@ -1,4 +1,8 @@
-//! Starts openraft and the proposer for a loaded replica.
+//! The last step of opening: starts openraft and the proposer on a loaded replica, and builds the
+//! [`Group`].
+//!
+//! It also holds openraft's configuration. openraft's own timers, snapshots and purges are turned
+//! off, because the node does that work for all its groups together.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64};
@@ -102,7 +106,8 @@ impl Opening<'_> {
         }
     }
 
-    /// The end of the lease that it may have granted just before it stopped.
+    /// Returns the end of a lease that the replica may have granted just before it stopped
+    /// (`restart_lease.rs`).
     fn restart_lease_until(
         &self,
         vote: Option<Vote>,
@@ -146,8 +151,8 @@ impl Opening<'_> {
         };
         let config = Arc::new(config(self.id, deps.timing).map_err(OpenError::Raft)?);
         let raft = openraft::Raft::new(deps.peers.me(), config, network, log, machine).await;
-        // Entries that are known to be committed are applied before there is a task that could
-        // fail.
+        // `Raft::new` applies the entries that are known to be committed, so the machine can fail
+        // here.
         raft.map_err(|e| match replica.broken() {
             Some(broken) => OpenError::Broken(broken.clone()),
             None => OpenError::Raft(e.to_string()),
@@ -156,8 +161,8 @@ impl Opening<'_> {
 }
 
 fn config(id: GroupId, timing: Timing) -> Result<openraft::Config, String> {
-    // A leader gives up waiting for the answer to a heartbeat after this time, and may lose its
-    // lease by that on a busy machine. It sends them more often (`quiescence.rs`).
+    // openraft also uses this interval as the timeout of a heartbeat, and a short one could cost a
+    // busy leader its lease. Heartbeats are really sent more often (`quiescence.rs`).
     let heartbeat_interval =
         (2 * timing.heartbeat_ms).min(timing.election_min_ms.saturating_sub(1));
     openraft::Config {
@@ -167,20 +172,20 @@ fn config(id: GroupId, timing: Timing) -> Result<openraft::Config, String> {
         election_timeout_max: timing.election_max_ms,
         // `Groups` triggers checkpoints, by the log's size.
         snapshot_policy: SnapshotPolicy::Never,
-        // It also purges (`log_compaction.rs`); openraft's own purging would lag behind.
+        // `log_compaction.rs` purges the log by size, so openraft's own purging is off.
         max_in_snapshot_log_to_keep: u64::MAX,
         // A follower gets a snapshot only when the log it needs is gone.
         replication_lag_threshold: u64::MAX / 4,
         max_payload_entries: 64,
         enable_pre_vote: Some(true),
-        // Ticks would wake the task of each group 33 times a second. What they are for, the node
-        // does for all groups (`groups/elections.rs`).
+        // Ticks would wake each group's task 33 times a second. The node starts the elections for
+        // all groups instead (`groups/elections.rs`).
         enable_tick: false,
-        // Space for statistics that are compiled out: a sixth of an open group's memory.
+        // The default reserves a sixth of an open group's memory for statistics that are compiled
+        // out.
         log_stage_capacity: Some(1),
-        // A leader sends entries before they are on its own disk. One that lost power and went on
-        // in its old term would fill the places of entries that followers have with others of the
-        // same term.
+        // A leader sends entries before they are on its own disk. If it lost power and resumed its
+        // old term, it could write different entries with the same term and index.
         enable_leader_restore: Some(planted(Bug::LeaderRestored)),
         ..Default::default()
     }

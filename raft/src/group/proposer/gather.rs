@@ -1,4 +1,10 @@
-//! Collects waiting commands into a batch, writes it to the log, and answers the callers.
+//! The proposer's task: collects waiting commands into a batch, appends it to the log, and sends
+//! the replies to the callers.
+//!
+//! Each entry costs messages and a sync on every replica, so one entry carries many commands. The
+//! task stamps each batch with the time and a random seed, which keeps the state machines
+//! deterministic. Replies that need payloads from files are completed here, after the entry is
+//! applied.
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -22,10 +28,10 @@ use crate::machine::Reply;
 use crate::planted::{Bug, planted};
 use crate::types::Millis;
 
-/// Bounds of one batch. One command may exceed the bytes: then it travels alone.
+/// The limits on one batch. The command that reaches the byte limit may exceed it.
 const BATCH_COMMANDS_MAX: usize = 1024;
 const BATCH_BYTES_MAX: usize = 1 << 20;
-/// Batches of a group in flight at a time. The second hides the first one's latency.
+/// The limit on a group's batches in flight. The second batch hides the first one's latency.
 const BATCHES_IN_FLIGHT_MAX: usize = 2;
 /// A group sends a second batch only while its node has fewer than these in flight. On a busy node,
 /// fewer and larger batches cost less.
@@ -35,23 +41,24 @@ const SMALL_BATCH_BYTES: usize = 256 << 10;
 /// If small batches follow each other within this time, only a majority gets each of them at once
 /// (`network/thrifty_replication.rs`), even with a single caller.
 const BUSY_GAP_MAX: Duration = Duration::from_millis(5);
-/// Replies of a group that may wait for the disk; beyond them no further batch begins.
+/// No new batch starts while this many replies of the group wait for payloads from disk.
 const UNREAD_MAX: usize = 4096;
-/// Replies of one batch that are read at a time.
+/// The number of one batch's replies whose payloads are read concurrently.
 const READ_AT_ONCE: usize = 4;
-/// openraft's leaders take entries only if a majority has answered them recently. The leader of a
-/// quiet group gets there with one heartbeat. How often that is tried, and how long it may take.
+/// An openraft leader accepts entries only if a majority has answered recently, so a quiet group
+/// first needs a heartbeat. These are the number of attempts, and the timeout of each.
 const HEARTBEATS_MAX: u32 = 20;
 const ANSWER_MAX: Duration = Duration::from_millis(15);
 
 impl Gatherer {
     pub(super) async fn run(self, mut proposals: mpsc::Receiver<Proposal>) {
         let mut in_flight = FuturesUnordered::new();
-        // Apart from those in flight: a slow disk must not keep the next batches from the log.
+        // Reads do not count as in flight, so that a slow disk does not delay the next batches.
         let mut reading = FuturesUnordered::new();
         let mut unread = 0;
-        // Whether commands queue up although batches are small. Then the group saves fixed costs:
-        // it has one batch in flight, and lingers. Large batches get the full pipeline instead.
+        // Set if commands queue up although the batches are small. The group then saves fixed
+        // costs: it keeps one batch in flight, and lingers. Large batches use the whole pipeline
+        // instead.
         let mut is_crowded = false;
         let mut busy_until = Instant::now();
         loop {
@@ -76,7 +83,7 @@ impl Gatherer {
                         continue;
                     };
                     let (batch, level, waiting) = self.gather(now, first, &mut proposals);
-                    // Empty if every command was rejected.
+                    // The batch is empty if every command was rejected.
                     if !batch.commands.is_empty() {
                         let (is_small, begun) = (is_small(&batch), Instant::now());
                         is_crowded = is_small && waiting.len() > 1;
@@ -94,7 +101,7 @@ impl Gatherer {
         while reading.next().await.is_some() {}
     }
 
-    /// The first command of the next batch. It is safe to cancel.
+    /// Waits for the first command of the next batch. The future is safe to cancel.
     async fn first(
         &self,
         proposals: &mut mpsc::Receiver<Proposal>,
@@ -135,13 +142,14 @@ impl Gatherer {
                 prelude.unwrap_or_default(),
             )
         });
-        // The machine's level after a command. `None` if this node does not know that level.
+        // Returns the machine's feature level after a command, or `None` if this node lacks that
+        // level.
         let level_after = |level: Level, command: &[u8]| match raised_level(kind, command) {
             Some(to) => (to <= self.env.level).then_some(level.max(to)),
             None => Some(level),
         };
         for command in prelude {
-            // A later leader will propose what this node may not.
+            // A command for an unknown level is left to a later leader.
             if let Some(then) = level_after(level, &command) {
                 level = then;
                 commands.push(command);
@@ -171,7 +179,8 @@ impl Gatherer {
         (batch, stamped, waiting)
     }
 
-    /// Sends the complete replies, and returns the rest.
+    /// Appends a batch, and sends the replies that are complete. Returns those that still need
+    /// payloads from files.
     pub(super) async fn write(&self, batch: Batch, level: Level, waiting: Waiting) -> Unread {
         let flight = self.of_node.begin(waiting.len());
         let begun = Instant::now();
@@ -221,8 +230,8 @@ fn is_small(batch: &Batch) -> bool {
     batch.commands.len() < BATCH_COMMANDS_MAX && bytes < SMALL_BATCH_BYTES
 }
 
-/// Appends a batch to the log of a group that this node leads. Gives the replies once it is
-/// applied here.
+/// Appends a batch to the log of a group that this node leads. Returns the replies once the batch
+/// is applied here.
 pub(in crate::group) async fn append(
     raft: &RaftHandle,
     replica: &Replica,
@@ -233,12 +242,12 @@ pub(in crate::group) async fn append(
         async move { raft.client_write(payload).await }
     };
     if lacks_lease(raft) {
-        // An error is that of the write, too.
+        // If this fails, the write below fails with the same error.
         let _ = renew_lease(raft).await;
     }
     match with_lease(raft, write).await {
         Ok(written) => Ok(written.data),
-        // The next leader may still commit a discarded entry. The invocation identifies a retry.
+        // The next leader may still commit a discarded entry. The invocation id makes a retry safe.
         Err(RaftError::APIError(
             ClientWriteError::ForwardToLeader(forward)
             | ClientWriteError::LogEntryDiscarded(forward),
@@ -271,7 +280,7 @@ pub(in crate::group) async fn with_lease<W, F: Future<Output = Result<W, WriteEr
     write(raft.clone()).await
 }
 
-/// Whether a leader would refuse to write, as far as is known without asking it.
+/// Whether openraft's metrics show that it would reject a write for lack of a lease.
 fn lacks_lease(raft: &RaftHandle) -> bool {
     let lease = Duration::from_millis(raft.config().election_timeout_max);
     let metrics = raft.metrics();
@@ -281,7 +290,7 @@ fn lacks_lease(raft: &RaftHandle) -> bool {
         && metrics.membership_config.membership().voter_ids().nth(1).is_some()
 }
 
-/// Returns when a majority has answered a heartbeat, or after a short time.
+/// Sends a heartbeat, and returns when a majority has answered or after a short timeout.
 async fn renew_lease(raft: &RaftHandle) -> Result<(), Fatal<TypeConfig>> {
     let mut metrics = raft.metrics();
     let answered = |metrics: &RaftMetrics<TypeConfig>| metrics.last_quorum_acked;

@@ -1,9 +1,9 @@
 //! Lets a busy group wait a moment for a fuller batch.
 //!
-//! A batch has a fixed cost of several commands: messages, syncs and task switches on each replica.
-//! Callers that were just answered often send their next command soon. A batch that began at once
-//! would miss all of them. So a group with many callers waits until most of them are back. The
-//! term is Kafka's.
+//! A batch has a fixed cost equal to that of several commands: messages, syncs and task switches on
+//! each replica. Callers that were just answered often send their next command soon, and a batch
+//! that started at once would miss them all. So a group with many callers waits until most of them
+//! are back, for at most 10 ms. The term "linger" is Kafka's.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
@@ -14,8 +14,8 @@ use tokio::time::{Instant, timeout_at};
 
 /// A group with fewer callers never lingers.
 const CALLERS_MIN: usize = 8;
-/// The share of its callers that a group waits for. Callers of a stream move between shards: to
-/// wait for nearly all of them leaves the shards waiting for each other.
+/// The share of its callers that a group waits for. A stream's callers move between shards, so
+/// shards that waited for nearly all of them would wait for each other.
 const RETURNING_PERCENT: usize = 70;
 /// A batch with this number of commands is worth its fixed cost.
 const ENOUGH_COMMANDS: usize = 32;
@@ -27,29 +27,30 @@ const LINGER_MAX: Duration = Duration::from_millis(10);
 /// The condition that a group's next batch waits for.
 #[derive(Default)]
 pub(super) struct Linger {
-    /// A number of commands, and until when it waits for them.
+    /// The number of commands to wait for, and the deadline.
     expected: Mutex<Option<(usize, Instant)>>,
-    /// The length of the queue that ends the present wait. Earlier commands wake no task.
+    /// The queue length that ends the current wait. Shorter queues do not wake the task.
     wake_at: AtomicUsize,
     filled: Notify,
 }
 
 impl Linger {
-    /// A batch was applied after `took`. `callers` counts its commands and those behind it.
+    /// Sets the next wait, after a batch took `took` to be applied. `callers` counts the batch's
+    /// commands and those queued behind it.
     pub(super) fn note_applied(&self, callers: usize, took: Duration) {
         let commands = (callers * RETURNING_PERCENT / 100).min(ENOUGH_COMMANDS);
         let until = Instant::now() + (took * COMMIT_TIMES_MAX).min(LINGER_MAX);
         *self.expected.lock() = (callers >= CALLERS_MIN).then_some((commands, until));
     }
 
-    /// A command has made the queue this long.
+    /// Ends the wait if the queue has reached the expected length.
     pub(super) fn note_queued(&self, length: usize) {
         if length >= self.wake_at.load(Ordering::SeqCst) {
             self.filled.notify_waiters();
         }
     }
 
-    /// Waits until the expected commands are queued, or their time is over.
+    /// Waits until the expected number of commands is queued, or the deadline has passed.
     pub(super) async fn until_due(&self, queued: impl Fn() -> usize) {
         let expected = *self.expected.lock();
         let Some((commands, until)) = expected else { return };

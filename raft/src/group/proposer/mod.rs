@@ -1,7 +1,9 @@
-//! Batches commands into log entries.
+//! The queue in front of a group's log, which batches commands into log entries.
 //!
+//! Each entry costs a round trip and a sync on a majority, so batching determines the throughput.
 //! An idle group proposes a command at once. Commands that arrive while a batch is in flight wait
-//! for the next one. Only a group with many callers waits longer (`linger.rs`).
+//! for the next one. Only a group with many callers waits longer (`linger.rs`). This file has the
+//! bounded queue and its counters, and `gather.rs` has the task that drains it.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
@@ -22,24 +24,26 @@ mod linger;
 pub(super) use gather::{append, with_lease};
 use linger::Linger;
 
-/// Commands that may wait; beyond them the group is busy.
+/// The limit on waiting commands. Further ones are rejected as busy.
 const QUEUE_COMMANDS_MAX: usize = 4096;
 
-/// The bound on a command, in bytes. The rest of a peer's message is for the commands and entries
-/// that travel with it. A leader could never replicate a longer entry, nor any that follows it.
+/// The size limit on a command. It leaves a quarter of a peer message for the commands and entries
+/// that travel with it. A leader could never replicate an entry that exceeds a message, nor any
+/// later entry.
 pub const COMMAND_BYTES_MAX: usize = crate::peers::MESSAGE_BYTES_MAX / 4 * 3;
 
-/// The load on a group's log.
+/// Counts a group's batches. Many full ones mean that its log is the bottleneck.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Load {
-    /// Batches, since the replica was opened.
+    /// The number of batches since the replica opened.
     pub batches: u64,
     /// Batches that had no room for all waiting commands.
     pub full: u64,
 }
 
 impl Load {
-    /// The load since an earlier sample; all of it if that was of another replica.
+    /// Returns the load since an earlier sample. If the counters have restarted since, returns all
+    /// of it.
     pub fn since(&self, earlier: &Load) -> Load {
         let batches = self.batches.checked_sub(earlier.batches);
         let full = self.full.checked_sub(earlier.full);
@@ -93,7 +97,7 @@ impl Proposer {
         Proposer { queue, meter, of_node: deps.in_flight.clone() }
     }
 
-    /// The load so far.
+    /// Returns the counts since the replica opened.
     pub(super) fn load(&self) -> Load {
         Load {
             batches: self.meter.batches.load(Ordering::Relaxed),
@@ -101,7 +105,7 @@ impl Proposer {
         }
     }
 
-    /// Commands that wait for a batch.
+    /// The number of commands that wait for a batch.
     pub(super) fn waiting(&self) -> usize {
         self.queue.max_capacity() - self.queue.capacity()
     }
@@ -111,7 +115,7 @@ impl Proposer {
         self.meter.unanswered.load(Ordering::Acquire) > 0
     }
 
-    /// Queues a command now and gives a future of its reply.
+    /// Queues a command at once, and returns a future of its reply.
     pub(super) fn propose(
         &self,
         command: Bytes,
@@ -151,7 +155,7 @@ struct Gatherer {
     thrifty: ThriftyReplication,
 }
 
-/// The caller of a command. The command counts as unanswered until this is dropped.
+/// The channel to a command's caller. The command counts as unanswered until this is dropped.
 struct ReplyTo {
     sender: Option<oneshot::Sender<Result<Reply, ProposeError>>>,
     meter: Arc<Meter>,
@@ -199,14 +203,14 @@ struct OfNode {
     rejected: AtomicU64,
 }
 
-/// The proposals of all groups since the node started.
+/// The totals of all groups' proposals since the node started, for metrics.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Proposals {
-    /// Batches in flight.
+    /// The batches that are proposed but not applied yet.
     pub in_flight: usize,
-    /// Batches so far.
+    /// All batches that were proposed.
     pub batches: u64,
-    /// Commands in them.
+    /// The commands in those batches.
     pub commands: u64,
     /// Commands that were rejected because too many waited.
     pub rejected: u64,

@@ -1,8 +1,9 @@
-//! Chooses the nodes that a snapshot comes from, and requests its chunks.
+//! The receiver's side of a snapshot: chooses the nodes to download from, and requests the chunks.
 //!
-//! Each transfer names the payloads that are here already, so none starts at zero. That also lets
-//! a follower do most of the work: it sends the payloads, and the leader then omits them. The state
-//! that is installed is always the last transfer's.
+//! Each transfer lists the payloads that the receiver already has, and the sender omits them. So an
+//! interrupted download loses little. It also lets a follower relieve the leader: the follower
+//! sends the payloads, and the leader then sends only the rest. The installed state always comes
+//! from the last transfer. `fetch.rs` stores what arrives.
 
 use std::time::Duration;
 
@@ -23,18 +24,19 @@ use crate::types::{GroupId, NodeId};
 /// An unreachable or silent node is retried for this long, and at least once after a timeout.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(20);
 const RETRY_PAUSE: Duration = Duration::from_millis(200);
-/// A follower is asked if the lacking bytes exceed this multiple of a part, and of the rows so far,
-/// which are then sent again.
+/// Switching to a follower means that the rows so far are sent again. So the missing bytes must
+/// exceed this multiple of those rows, and of one staged part.
 const FOLLOWER_FACTOR: u64 = 4;
-/// The interval at which the leader hears that a follower is still sending.
+/// The interval at which the receiver tells the leader that a follower is still sending.
 const REASSURE: Duration = Duration::from_secs(3);
 
 /// The requirement on a snapshot.
 #[derive(Clone, Copy)]
 pub(crate) enum Wanted {
-    /// It must include the entry at this index.
+    /// The snapshot must include the entry at this index.
     Covering(u64),
-    /// It must include everything committed before the request, as confirmed by the leader.
+    /// The snapshot must include everything committed before the request, as confirmed by the
+    /// leader.
     Latest,
 }
 
@@ -45,14 +47,14 @@ pub(crate) struct Download<'a> {
     /// The node whose state is wanted.
     pub(crate) from: NodeId,
     pub(crate) wanted: Wanted,
-    /// The replica here, if its payloads can be trusted.
+    /// The local replica, if its payloads can be trusted and reused.
     pub(crate) own: Option<&'a Replica>,
     /// The nodes that may send payloads in place of `from`.
     pub(crate) replicas: &'a [NodeId],
 }
 
 impl Download<'_> {
-    /// Downloads the snapshot, and stages it.
+    /// Downloads the snapshot and stages it: the store keeps it beside the current checkpoint.
     ///
     /// # Errors
     /// Any failure that outlasts the retries; RESOURCE_EXHAUSTED if it does not fit on the disk.
@@ -100,7 +102,7 @@ impl Download<'_> {
         }
     }
 
-    /// Keeps the leader waiting. It never returns.
+    /// Keeps the leader's offer from timing out while a follower sends. It never returns.
     async fn reassure(&self) {
         let mut connection = None;
         loop {
@@ -110,8 +112,8 @@ impl Download<'_> {
         }
     }
 
-    /// Runs or resumes one transfer. Returns no header if a follower has sent what it has, or if
-    /// one is to be asked.
+    /// Runs or resumes one transfer, and returns the snapshot's header. Returns `None` if a
+    /// follower has sent its payloads, or if the download should switch to a follower.
     async fn transfer(
         &self,
         fetch: &mut Fetch,
@@ -157,7 +159,7 @@ impl Download<'_> {
         }
     }
 
-    /// Starts a transfer. What another node has sent stays until this one has answered.
+    /// Starts a transfer. The data from an earlier sender is kept until the new one has answered.
     async fn first_chunk(
         &self,
         fetch: &mut Fetch,
@@ -166,7 +168,8 @@ impl Download<'_> {
     ) -> Result<pb::SnapshotChunk, Status> {
         let is_final = from == self.from;
         let held = self.held(fetch, self.own.filter(|_| is_final)).await.map_err(aborted)?;
-        // Without payloads it still tells whether a follower is of the same epoch.
+        // A follower gets even an empty list, because its reply shows whether it is in the same
+        // epoch.
         let held = held.filter(|held| !is_final || !held.bounds.is_empty());
         let may_omit = held.is_some();
         let request = pb::SnapshotRequest { held, ..self.request(from) };
@@ -181,7 +184,8 @@ impl Download<'_> {
         Ok(chunk)
     }
 
-    /// The payloads of an earlier transfer, or else those of the checkpoint of `own`.
+    /// Lists the payloads that need not be sent: those staged by an earlier transfer, or else those
+    /// in the checkpoint of `own`.
     async fn held(
         &self,
         fetch: &mut Fetch,
@@ -200,7 +204,7 @@ impl Download<'_> {
             store.run(group, move |store| store.borrow_payloads(group)).await?;
             bounds = staged().await?;
             fetch.borrows = !bounds.is_empty();
-            // Read last, so that it covers the checkpoint.
+            // The applied index is read last, so that it is at least the checkpoint's.
             fetch.as_of = own.view(|state| state.applied.as_ref().map(wire::log_id_to));
         }
         let as_of = fetch.as_of;
@@ -235,7 +239,7 @@ impl Download<'_> {
         }
     }
 
-    /// Ends the transfer on both sides. A sender that does not hear of it times out.
+    /// Ends the transfer on both sides. If the request is lost, the sender times out.
     async fn cancel(&self, fetch: &mut Fetch, from: NodeId, connection: &mut Option<Connection>) {
         let request = pb::SnapshotRequest {
             snapshot_id: fetch.transfer.snapshot_id,

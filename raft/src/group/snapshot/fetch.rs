@@ -1,7 +1,9 @@
-//! Stages the chunks of a snapshot in the store.
+//! Keeps the state of a node's snapshot downloads, and *stages* their rows: writes them to the
+//! store beside the current checkpoint, which they replace only when complete.
 //!
-//! A node fetches one snapshot per group, and a limited number in all. An interrupted download is
-//! kept for a while. It resumes if the same sender still has it, and otherwise keeps its payloads.
+//! A node downloads one snapshot per group at a time, and a limited number in all. The state of an
+//! interrupted download is kept for two minutes. The download resumes if the same sender still has
+//! the transfer, and otherwise reuses its payloads. `download.rs` makes the requests.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -31,17 +33,18 @@ const RESUME_TIMEOUT: Duration = Duration::from_secs(120);
 #[derive(Default)]
 pub(crate) struct Fetch {
     pub(super) transfer: Transfer,
-    /// The staged payloads are from the log up to this entry. Without it, none may be kept.
+    /// The staged payloads come from entries up to this one. If it is `None`, they must not be
+    /// reused.
     pub(super) as_of: Option<pb::LogId>,
-    /// Whether some of them are the checkpoint's.
+    /// Whether some staged payloads share the files of the current checkpoint.
     pub(crate) borrows: bool,
-    /// Keeping the checkpoint's payloads has failed.
+    /// Set after reusing the checkpoint's payloads has failed, so that the next transfer sends all.
     pub(super) needs_all: bool,
-    /// The last use, if the store may have something staged.
+    /// The time of the last activity, if the store may have staged rows.
     used: Option<Instant>,
 }
 
-/// What one sender has sent.
+/// The progress of the transfer from one sender.
 #[derive(Default)]
 pub(super) struct Transfer {
     /// The sender, if the transfer can be resumed.
@@ -54,14 +57,14 @@ pub(super) struct Transfer {
     /// is omitted.
     waiting: BTreeMap<Bytes, (Option<Bytes>, bool)>,
     pub(super) waiting_bytes: usize,
-    /// The bytes and the omitted payloads so far.
+    /// The bytes received so far. `omitted` counts the payloads that were not sent.
     pub(super) bytes: u64,
     pub(super) omitted: u64,
 }
 
 /// A staged snapshot. No other can replace it while this value lives.
 pub(crate) struct Fetched {
-    /// As in a checkpoint.
+    /// The applied index, membership and feature level, encoded as in a checkpoint.
     pub(crate) header: Bytes,
     pub(crate) hold: Hold,
 }
@@ -77,7 +80,7 @@ impl Fetch {
         *self = Fetch { needs_all: self.needs_all, used: Some(Instant::now()), ..Fetch::default() };
     }
 
-    /// Empties the staged snapshot for a new transfer, but for the payloads if it `keeps` them.
+    /// Empties the staged snapshot for a new transfer. With `keeps`, the staged payloads remain.
     pub(super) async fn restart(
         &mut self,
         deps: &GroupDeps,
@@ -94,7 +97,7 @@ impl Fetch {
         staged.map_err(|error| self.failed(group, &error))
     }
 
-    /// Returns the header if this was the last chunk.
+    /// Buffers the rows of a chunk. Returns the snapshot's header if this was the last chunk.
     pub(super) fn take(&mut self, chunk: pb::SnapshotChunk) -> Result<Option<Bytes>, Status> {
         let transfer = &mut self.transfer;
         let is_known =
@@ -169,7 +172,7 @@ impl Fetches {
         self.of.lock().entry(group).or_default().clone()
     }
 
-    /// Takes that right; `None` if it is taken.
+    /// Takes the right to download a group's snapshot. Returns `None` if a download is running.
     pub(crate) fn hold(&self, group: GroupId) -> Option<Hold> {
         self.of(group).try_lock_owned().ok()
     }

@@ -1,7 +1,8 @@
-//! Collects a replica's whole state for a checkpoint, in portions.
+//! Collects a replica's whole state, for a checkpoint that cannot be written as a delta.
 //!
-//! Reading a long backlog at once would block the replica. So this reads it as a snapshot sender
-//! does: the last cut in portions, and then the changes since.
+//! That is needed if the previous checkpoint or the changes since then were lost. Reading a long
+//! backlog at once would block the replica. So the rows are read in portions, with entries applied
+//! in between, and the changes made meanwhile are added at the end.
 
 use std::io;
 
@@ -12,16 +13,16 @@ use crate::group::state_machine::cut;
 use crate::group::types::SnapshotMeta;
 use crate::machine::{Delta, Machine};
 
-/// About how many bytes of rows are gathered under the state's lock at a time: a few thousand small
-/// messages, or some large ones, whose payloads are not copied.
+/// The approximate bytes of rows that are read each time the state is locked. That is a few
+/// thousand small messages, or some large ones, whose payloads are not copied.
 const PORTION_BYTES: usize = 1 << 20;
 
-/// Collects the state as of the last portion. No other cut may run meanwhile.
+/// Returns the state as of the last portion. No other delta may be taken meanwhile.
 pub(crate) async fn full_state(
     replica: &Replica,
     io: &Io,
 ) -> io::Result<(SnapshotMeta, Level, Delta)> {
-    // The rows include all changes so far.
+    // The scan includes all changes so far, so their delta is dropped.
     let (mut deps, before) = replica.update(None, |s| {
         let before = cut(replica, s);
         (s.machine.scan(), before)

@@ -1,10 +1,10 @@
-//! Snapshots transfer a whole state between replicas.
+//! Snapshots transfer a whole state to a replica that cannot catch up from the log.
 //!
-//! A leader *offers* one to a follower that needs purged entries (`offer.rs`). A replica without a
-//! usable state asks by itself. The receiver *downloads* chunks (`download.rs`) if it has room
-//! (`room.rs`). The other side *serves* them (`serve.rs`) while it keeps applying entries
-//! (`sender`), and omits the payloads that the receiver has (`omit.rs`). The chunks are staged
-//! beside the current checkpoint (`fetch.rs`), and replace it atomically.
+//! A leader *offers* a snapshot to a follower that needs purged entries (`offer.rs`). A replica
+//! without a usable state requests one by itself. The receiver *downloads* chunks (`download.rs`)
+//! if its disk has space (`room.rs`). The sender *serves* them (`serve.rs`) while it keeps applying
+//! entries (`sender`), and omits the payloads that the receiver has (`omit.rs`). The chunks are
+//! staged beside the current checkpoint (`fetch.rs`), and then replace it atomically.
 
 mod download;
 mod fetch;

@@ -1,5 +1,9 @@
-//! A leader offers a snapshot to a follower that needs purged entries, and the follower installs
-//! it.
+//! Connects openraft's snapshot replication to the snapshot download.
+//!
+//! openraft expects a leader to push a snapshot to a follower that needs purged entries. Here the
+//! leader only sends an *offer*, and waits. The follower pulls the chunks (`download.rs`), installs
+//! the snapshot, and then answers the offer. So the follower can resume a transfer, and can get
+//! payloads from other followers. Both ends of the offer are in this file.
 
 use std::io;
 use std::sync::Arc;
@@ -23,11 +27,11 @@ use crate::peers::snapshot::Connection;
 use crate::peers::{Peers, pb};
 use crate::types::{GroupId, NodeId};
 
-/// A receiver that requests nothing for this long is gone.
+/// A receiver that requests nothing for this long is considered gone.
 const SILENCE_MAX: Duration = Duration::from_secs(60);
 /// The time that a receiver may take to install a complete snapshot.
 const INSTALL_MAX: Duration = Duration::from_secs(600);
-/// The interval between these checks.
+/// The interval at which these two timeouts are checked.
 const LOOK: Duration = Duration::from_secs(1);
 
 /// Offers a snapshot to a follower, and waits until it is installed. A repeated offer resumes an
@@ -81,7 +85,7 @@ pub(crate) async fn offer(
     Ok(SnapshotResponse::new(theirs))
 }
 
-/// Returns when a node has not asked for anything for too long.
+/// Returns when the receiver has requested no chunk for too long.
 async fn silence(replica: &Replica, to: NodeId) {
     let begun = Instant::now();
     loop {

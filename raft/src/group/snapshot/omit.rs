@@ -1,9 +1,10 @@
-//! Decides which payloads a sender omits.
+//! Decides which payloads a snapshot's sender omits, because the receiver already has them.
 //!
-//! A payload never changes, and a log never gives its number to another one. So a number means the
-//! same bytes in two states if one continues the other. That is certain if both have last applied
-//! an entry of the same epoch. A recovery may lose entries and number other blocks alike, so a
-//! receiver of another epoch gets everything.
+//! Payloads are most of a large state, and a lagging replica usually has many of them. A payload
+//! never changes, and a log never gives its number to another payload. So a number means the same
+//! bytes in two states if one state continues the other. That is certain if their last entries are
+//! of the same epoch. A recovery may lose entries and reuse numbers, so a receiver in another epoch
+//! gets everything.
 
 use std::time::Duration;
 
@@ -15,9 +16,9 @@ use crate::machine::RowValue;
 use crate::peers::pb;
 use crate::store::Numbers;
 
-/// The time that a sender may take to apply what the receiver has. Followers apply late.
+/// How long a sender may take to apply the entries that the receiver has. Followers apply late.
 const APPLY_TIMEOUT: Duration = Duration::from_secs(5);
-/// The share of a chunk that an omitted payload takes. It bounds the work for a chunk.
+/// An omitted payload counts as this many bytes of a chunk, which bounds the work for one chunk.
 pub(super) const OMITTED_BYTES: usize = 64;
 
 /// What one transfer omits, and how much it has left to send.
@@ -56,7 +57,7 @@ impl Omissions {
     }
 }
 
-/// The row of an omitted payload.
+/// Builds the row for an omitted payload, which has only the message's mutable part.
 pub(super) fn omitted_row((key, value): RowUpdate) -> pb::SnapshotRow {
     let history = match value {
         Some(RowValue::Message(message)) => message.encode_history(),
@@ -66,7 +67,8 @@ pub(super) fn omitted_row((key, value): RowUpdate) -> pb::SnapshotRow {
 }
 
 impl Group {
-    /// The receiver's payloads, if this replica's state continues the one that they are from.
+    /// Returns the numbers of the receiver's payloads if they may be omitted. That requires this
+    /// replica's state to continue the state that they come from.
     pub(super) async fn accept_held(
         &self,
         held: &pb::HeldPayloads,

@@ -1,4 +1,8 @@
 //! Keeps a node from downloading a snapshot that does not fit on its disk.
+//!
+//! Such a download would fill the disk, fail, and start again. The sender's chunks report how many
+//! bytes remain, and the download stops if they exceed the node's free space. The refusal is
+//! remembered, so that retries fail early and the node can report the space that it lacks.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -12,15 +16,17 @@ use crate::types::GroupId;
 
 /// The sender is asked again after this long, because its state may have shrunk.
 const ASK_AGAIN: Duration = Duration::from_secs(10);
-/// A snapshot that was not tried for this long is no longer needed.
+/// A snapshot that was not attempted for this long is assumed to be no longer needed.
 const FORGET: Duration = Duration::from_secs(90);
 
-/// The snapshots that wait for room: the bytes that each lacks, and when that was found.
+/// The snapshots that wait for disk space, each with its missing bytes and the time of its last
+/// check.
 #[derive(Default)]
 pub(crate) struct Room(Mutex<BTreeMap<GroupId, (u64, Instant)>>);
 
 impl Room {
-    /// Fails if the rest of a snapshot does not fit. A small one may free space, and is tried.
+    /// Fails if the rest of a snapshot does not fit. A small rest always passes, because installing
+    /// the snapshot may free space.
     pub(super) fn check(
         &self,
         deps: &GroupDeps,

@@ -1,4 +1,8 @@
-//! The snapshot transfers that one replica is sending.
+//! Tracks all snapshot transfers that one replica is sending, to peers or to backups.
+//!
+//! Each transfer (`sender`) needs every delta that a checkpoint takes, and this registry passes
+//! them on. A receiver also needs the log entries that follow its snapshot, so log compaction asks
+//! here what it must keep. Idle and finished transfers are dropped.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -14,27 +18,29 @@ use crate::machine::{Delta, Stored};
 use crate::peers::snapshot::BACKUP;
 use crate::types::NodeId;
 
-/// A receiver's report that a follower is sending to it counts for this long.
+/// A receiver's report that it is downloading from a follower is valid for this long.
 const ELSEWHERE_MAX: Duration = Duration::from_secs(20);
-/// A refusal for lack of room counts for this long, so the state stays small while it is sent.
+/// A receiver's refusal for lack of space counts for this long, so that the state stays small while
+/// it is sent.
 const NO_ROOM_MAX: Duration = Duration::from_secs(120);
-/// The most transfers to backups. Each keeps the changes that it has not sent yet.
+/// The limit on concurrent transfers to backups. Each keeps the changes that it has not sent yet.
 const BACKUPS_MAX: usize = 4;
 
 /// The running and recently finished transfers.
 #[derive(Default)]
 pub(crate) struct SnapshotSenders {
     open: Mutex<Vec<Arc<SnapshotSender>>>,
-    /// The time of each receiver's last such report.
+    /// When each receiver last reported that it is downloading from a follower.
     elsewhere: Mutex<BTreeMap<NodeId, Instant>>,
     no_room: Mutex<Option<Instant>>,
-    /// Until when a backup has paused the outbox.
+    /// The end of the pause of the outbox that a backup has requested.
     pub(super) outbox_pause: Mutex<Option<Instant>>,
 }
 
 impl SnapshotSenders {
-    /// Starts a transfer, under the state's lock. It replaces any other to the same node. Backups
-    /// share one id, so their transfers run side by side, and the least recently used makes room.
+    /// Starts a transfer, under the state's lock. It replaces any other transfer to the same node.
+    /// All backups share one node id, so several may run, and only the least recently used is
+    /// replaced.
     pub(crate) fn begin(
         &self,
         id: u64,
@@ -66,7 +72,7 @@ impl SnapshotSenders {
         open.iter().find(|sender| sender.to == node).cloned()
     }
 
-    /// When a receiver last asked for a part, and of which sender.
+    /// Returns the time of the latest request from any receiver, and the id of its transfer.
     pub(crate) fn used(&self) -> Option<(Instant, u64)> {
         let open = self.open.lock();
         let elsewhere = self.elsewhere.lock().values().max().copied();
@@ -82,7 +88,7 @@ impl SnapshotSenders {
         elsewhere.insert(node, Instant::now());
     }
 
-    /// Whether it still is.
+    /// Whether a node has recently reported that it is getting payloads from a follower.
     pub(crate) fn is_elsewhere(&self, node: NodeId) -> bool {
         self.elsewhere.lock().get(&node).is_some_and(|at| at.elapsed() < ELSEWHERE_MAX)
     }
@@ -92,7 +98,7 @@ impl SnapshotSenders {
         *self.no_room.lock() = Some(Instant::now());
     }
 
-    /// Whether that happened recently.
+    /// Whether a follower has recently had no space for an offered snapshot.
     pub(crate) fn found_no_room(&self) -> bool {
         self.no_room.lock().is_some_and(|at| at.elapsed() < NO_ROOM_MAX)
     }
@@ -102,12 +108,12 @@ impl SnapshotSenders {
         retain(&mut self.open.lock(), |sender| sender.id != id);
     }
 
-    /// Notes a cut of the state, under the state's lock.
+    /// Passes a checkpoint's delta to all transfers. Call it under the state's lock.
     pub(crate) fn cut(&self, meta: &SnapshotMeta, delta: &Delta) {
         self.open.lock().iter().for_each(|sender| sender.cut(meta, delta));
     }
 
-    /// Payloads of what was cut are in files now.
+    /// Tells all transfers that these payloads are now in files.
     pub(crate) fn stored(&self, stored: &[(u64, Stored)]) {
         self.open.lock().iter().for_each(|sender| sender.stored(stored));
     }
@@ -126,7 +132,7 @@ impl SnapshotSenders {
         sealed.min_by_key(|meta| meta.last_log_id)
     }
 
-    /// The first entry that a receiver needs of the log.
+    /// The first log entry that any receiver still needs.
     pub(crate) fn needs(&self) -> Option<u64> {
         let open = self.open.lock();
         open.iter().filter_map(|sender| sender.needs()).min()
@@ -164,7 +170,7 @@ impl SnapshotSenders {
     }
 }
 
-/// A receiver of a dropped transfer must restart.
+/// Drops the transfers that are idle or that `keep` rejects. Their receivers must start over.
 fn retain(open: &mut Vec<Arc<SnapshotSender>>, stays: impl Fn(&SnapshotSender) -> bool) {
     open.retain(|sender| {
         let stays = stays(sender) && !sender.is_idle();

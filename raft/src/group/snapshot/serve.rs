@@ -1,4 +1,9 @@
-//! Serves this replica's snapshot to other nodes, chunk by chunk.
+//! The sender's side of a snapshot: answers a peer's or a backup's requests, one chunk at a time.
+//!
+//! The receiver pulls numbered chunks. It may repeat its last request, so a transfer survives a
+//! broken connection. This file validates the requests, gets the rows from the transfer's `sender`,
+//! reads their payloads, and applies the node's rate limit. The last chunk carries the snapshot's
+//! header.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -20,11 +25,11 @@ use crate::types::NodeId;
 
 /// The time that a leader may take to confirm its leadership.
 const CONFIRM_TIMEOUT: Duration = Duration::from_secs(2);
-/// A receiver that waits for a cut gets an empty chunk after this long, so that silence means
-/// failure.
+/// A receiver that waits for the next delta gets an empty chunk after this long, so that it can
+/// treat silence as a failure.
 const CUT_WAIT: Duration = Duration::from_secs(1);
-/// The interval between requests for a cut. They have no effect while a checkpoint is being
-/// written.
+/// The interval at which a waiting transfer requests a checkpoint, which takes the next delta. A
+/// request has no effect while a checkpoint is being written.
 const CUT_ASK: Duration = Duration::from_millis(50);
 
 impl Group {
@@ -97,7 +102,7 @@ impl Group {
         sender.touch();
         let progress = &mut *progress;
         let lacking_bytes = progress.omissions.count(progress.drawn.drain(..count));
-        // Read after the rows, so that it covers them.
+        // The applied index is read after the rows, so that it covers them.
         chunk.applied = self.replica.view(|state| state.applied.as_ref().map(wire::log_id_to));
         chunk.omits = progress.omissions.held.is_some();
         chunk.lacking_bytes = lacking_bytes;
@@ -137,8 +142,8 @@ impl Group {
         Ok(sender)
     }
 
-    /// Takes the next rows, or none after a timeout. Returns the metadata once the snapshot is
-    /// complete and fully sent.
+    /// Puts the next rows into `progress`, or none after a timeout. Returns the header once the
+    /// snapshot is sealed and fully sent.
     async fn draw(
         &self,
         sender: &SnapshotSender,
@@ -159,12 +164,12 @@ impl Group {
                 true => sender.draw_changed(progress),
                 false => None,
             };
-            // Checked last, so it sees any cut or replacement since the read.
+            // This check comes last, so that it sees any failure or replacement since the read.
             if sender.has_failed() || self.replica.has_ended() {
                 return Err(begin_anew("the state was replaced"));
             }
             if let Some(meta) = finished {
-                // Never lower than that of the rows: levels only rise.
+                // Levels only rise, so this level is never below that of the rows.
                 let level = self.replica.read(Machine::level);
                 return Ok(Some(wire::header_to(&meta, level)));
             }

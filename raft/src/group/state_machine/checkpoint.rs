@@ -1,4 +1,9 @@
-//! Writes a checkpoint on the store's thread.
+//! Writes a checkpoint when openraft asks to build a snapshot.
+//!
+//! A checkpoint is the replica's state on its own disk, and lets the log behind it be purged.
+//! Usually only the rows that changed are written (`group/changes.rs`). Payloads that the
+//! checkpoint has moved to files then leave memory. A full disk only postpones the checkpoint, and
+//! does not stop the replica.
 
 use std::io;
 
@@ -15,10 +20,11 @@ use crate::planted::{Bug, planted};
 use crate::quarantine::Cause;
 use crate::store::StoreError;
 
-/// Payloads that leave memory at a time.
+/// The number of payloads that are evicted each time the state is locked.
 const RELEASED_MAX: usize = 1_024;
 
-/// The log message and the reason of an error that a later checkpoint may not have.
+/// Returns a log message and the reason if the error is temporary, so that a later checkpoint may
+/// succeed.
 fn temporary(error: &io::Error) -> Option<(&str, &str)> {
     match error.get_ref()?.downcast_ref()? {
         StoreError::Full(reason) => Some(("no space for a checkpoint", reason)),
@@ -39,7 +45,7 @@ impl CheckpointBuilder {
         };
         let Changes { meta, level, mut delta, copy } =
             changes(&self.replica, &self.io, kept).await?;
-        // The first delta of a group has everything: there is nothing that it could build on.
+        // A group's first delta has all rows, and has no earlier checkpoint to build on.
         delta.clear |= is_first;
         if planted(Bug::HeaderBehindRows) {
             tokio::time::sleep(std::time::Duration::from_millis(50)).await;
@@ -48,7 +54,7 @@ impl CheckpointBuilder {
         }
         let header = wire::header_to(&meta, level);
         let stored = match self.checkpointer.write(self.group, header, delta).await {
-            // The store lacks what the delta builds on: it gets everything instead.
+            // The store lacks the checkpoint that the delta builds on, so it gets the whole state.
             Err(StoreError::NoBase(_)) => return self.write_whole().await,
             Err(error) => {
                 *self.replica.unwritten() = copy;
@@ -56,12 +62,12 @@ impl CheckpointBuilder {
             }
             Ok(stored) => stored,
         };
-        // It would keep payloads in memory that are in files now.
+        // The copy would keep payloads in memory that are in files now.
         discard(&self.io, copy);
         self.count(&meta, stored).await
     }
 
-    /// Writes the whole state as it is by now.
+    /// Writes the whole current state.
     async fn write_whole(&self) -> io::Result<()> {
         let (meta, level, delta) = full_state(&self.replica, &self.io).await?;
         let stored = self
@@ -72,12 +78,13 @@ impl CheckpointBuilder {
         self.count(&meta, stored).await
     }
 
-    /// Records a durable checkpoint.
+    /// Evicts the payloads that a durable checkpoint has written to files, and records the
+    /// checkpoint.
     async fn count(&self, meta: &SnapshotMeta, stored: Vec<(u64, Stored)>) -> io::Result<()> {
         if !self.replica.reads_payloads() && !stored.is_empty() {
             let spans = Stored::spans(stored.iter().map(|(_, stored)| stored));
             let uncache = move || spans.into_iter().for_each(|(file, span)| file.uncache(span));
-            // If it cannot run, the kernel drops them when it needs the memory.
+            // If this fails, the kernel drops the pages when it needs the memory.
             let _ = self.io.run(uncache).await;
         }
         self.release(stored).await?;
@@ -108,8 +115,8 @@ impl CheckpointBuilder {
         }
     }
 
-    /// Handles a failed checkpoint. If only this group is affected, its replica breaks: otherwise
-    /// its log could never be purged.
+    /// Handles a failed checkpoint. If the error affects only this group, its replica stops,
+    /// because its log could otherwise never be purged.
     fn failed(&self, error: StoreError) -> io::Error {
         match &error {
             StoreError::Unreadable(reason) => self.replica.fail(&io::Error::other(reason.clone())),
@@ -130,8 +137,8 @@ impl RaftSnapshotBuilder<TypeConfig> for CheckpointBuilder {
         &mut self,
     ) -> Result<Snapshot<TermOf, NodeIdOf, NodeOf, Rows>, io::Error> {
         let installed = self.installed.lock().await;
-        // The checkpoint may cover more than openraft requested. It purges only by what is
-        // reported.
+        // The checkpoint may cover more entries than openraft requested. That is harmless, because
+        // openraft purges only up to the reported entry.
         let mut meta = self.asked.clone();
         // If a state was installed meanwhile, its checkpoint is the newer one, and openraft ignores
         // an older one that is reported.
@@ -142,8 +149,8 @@ impl RaftSnapshotBuilder<TypeConfig> for CheckpointBuilder {
             };
             tracing::warn!(group = %self.group, reason, "{what}; retrying later");
             self.replica.pause_for_space();
-            // Nothing has become durable. openraft takes no notice of a snapshot older than the one
-            // it knows.
+            // Nothing has become durable. openraft ignores a snapshot that is older than the one it
+            // knows.
             meta = SnapshotMeta::default();
         }
         drop(installed);

@@ -1,7 +1,9 @@
-//! Implements openraft's state machine: applies entries, and builds and installs snapshots.
+//! Implements openraft's state machine trait on top of a [`LocalReplica`].
 //!
-//! Building a snapshot writes an incremental checkpoint, after which the log may be purged. Sending
-//! one reads the live state instead (`snapshot/sender`).
+//! It decodes each committed entry, applies its batch to the group's machine, and returns the
+//! replies to the proposer. An entry that cannot be applied stops only this replica. When openraft
+//! builds a snapshot, this module writes an incremental checkpoint (`checkpoint.rs`). A snapshot
+//! for a peer is read from the live state instead (`snapshot/sender`).
 
 use std::io;
 use std::sync::Arc;
@@ -34,14 +36,14 @@ use crate::wal::{GroupLog, Retention};
 
 mod checkpoint;
 
-/// openraft's end of a [`Replica`].
+/// The handle through which openraft changes a [`LocalReplica`].
 pub(super) struct StateMachine {
     pub(super) group: GroupId,
     pub(super) replica: Arc<Replica>,
     pub(super) checkpointer: Checkpointer,
     pub(super) io: Io,
     pub(super) installed: Installed,
-    /// Set if the payloads may stay in the log.
+    /// The group's log, if its machine may leave payloads there instead of copying them to files.
     pub(super) payload_log: Option<GroupLog>,
     pub(super) front: u64,
     pub(super) kind: MachineKind,
@@ -51,8 +53,8 @@ pub(super) struct StateMachine {
     pub(super) wakes: Wakes,
 }
 
-/// Counts installed snapshots. Every writer to the store locks it, so that a cut from before an
-/// installation is never written on top of it.
+/// Counts installed snapshots. Every writer to the store locks it, so that a delta from before an
+/// installation is never written on top of the new state.
 pub(super) type Installed = Arc<Mutex<u64>>;
 
 impl Drop for StateMachine {
@@ -72,7 +74,8 @@ pub(super) enum Rows {
 }
 
 impl StateMachine {
-    /// The batch of an entry. If this version cannot apply it, the replica stops before it.
+    /// Decodes the batch of an entry. If this version cannot apply the entry, the replica stops
+    /// before it.
     fn decode(&self, index: u64, payload: &Payload) -> io::Result<Batch> {
         let known = LevelError::check(payload.level, self.level, || {
             format!("entry {index} of the log of {}", self.group)
@@ -88,7 +91,8 @@ impl StateMachine {
         Ok(without_newer(self.kind, batch, self.level))
     }
 
-    /// The entry as the log has it, if its payloads may stay there (`store/blobs/segments`).
+    /// Returns the entry's bytes as they are in the log, if its payloads may stay there
+    /// (`store/blobs/segments`).
     fn source(&self, entry: &Entry, leads: bool) -> Option<LogEntry> {
         let EntryPayload::Normal(payload) = &entry.payload else {
             return None;
@@ -255,13 +259,13 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
     }
 }
 
-/// Drops a large value in the background, or here if that fails.
+/// Drops a large value on the I/O pool, so that freeing it does not block a runtime thread.
 pub(super) fn discard(io: &Io, large: impl Send + 'static) {
     let io = io.clone();
     tokio::spawn(async move { io.run(move || drop(large)).await });
 }
 
-/// Cuts the changes, and passes them to running snapshot transfers.
+/// Takes the rows that changed since the last delta, and passes them to running snapshot transfers.
 pub(super) fn cut(replica: &Replica, state: &mut State) -> (SnapshotMeta, Delta, DeferredRows) {
     let (meta, (delta, later)) = (state.meta(), state.machine.cut());
     replica.senders().cut(&meta, &delta);
@@ -272,7 +276,7 @@ type TermOf = openraft::alias::CommittedLeaderIdOf<TypeConfig>;
 type NodeIdOf = crate::types::NodeId;
 type NodeOf = openraft::EmptyNode;
 
-/// Writes a checkpoint, on the store's own thread.
+/// Writes one checkpoint, while openraft goes on applying entries.
 pub(super) struct CheckpointBuilder {
     group: GroupId,
     replica: Arc<Replica>,

@@ -1,4 +1,8 @@
-//! A replica's record of how its state compares with the leader's.
+//! Compares a replica's digests with those of its leader, during a verification pass (`mod.rs`).
+//!
+//! A replica computes its digest of each slice in the background, while the leader's digest arrives
+//! through the log. Either may come first, so the ledger keeps each until the other is there. It
+//! counts the equal and unequal slices, and remembers the first difference.
 
 use std::collections::BTreeMap;
 
@@ -8,17 +12,17 @@ use tokio::sync::Notify;
 use super::Claim;
 use crate::machine::Position;
 
-/// Claims that wait for this replica's own digest, or the other way round.
+/// The limit on the digests of either side that wait for their counterpart.
 const WAITING_MAX: usize = 2 * super::SLICES_MAX;
 
-/// The status of a verification.
+/// The results of the current or last verification pass on one replica.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Verification {
     /// The pass that is under way, or was the last one; 0 if there was none.
     pub pass: u64,
-    /// Slices that were equal.
+    /// The number of slices that equalled the leader's.
     pub equal: u64,
-    /// Slices that were not.
+    /// The number of slices that differed from the leader's.
     pub unequal: u64,
     /// How many slices the pass had; 0 until it has ended.
     pub slices: u64,
@@ -33,7 +37,7 @@ impl Verification {
     }
 }
 
-/// The state of the comparison.
+/// The digests that are not compared yet, and the results so far.
 #[derive(Default)]
 pub(in crate::group) struct Ledger {
     inner: Mutex<Inner>,
@@ -56,7 +60,7 @@ pub(super) struct Own {
 }
 
 impl Ledger {
-    /// How it stands.
+    /// Returns the results so far.
     pub(in crate::group) fn status(&self) -> Verification {
         self.inner.lock().status.clone()
     }
@@ -76,7 +80,7 @@ impl Ledger {
         }
     }
 
-    /// A mark of this pass was applied.
+    /// Switches to `pass` if it is a new one. Only a known divergence carries over.
     pub(super) fn enter(&self, pass: u64) {
         let mut inner = self.inner.lock();
         if inner.status.pass != pass {
@@ -109,7 +113,8 @@ impl Ledger {
         let _ = self.note(pass, |inner| inner.status.slices = slices);
     }
 
-    /// Returns a newly found difference.
+    /// Applies a change if `pass` is the current one, and compares the digests. Returns a newly
+    /// found difference.
     fn note(&self, pass: u64, note: impl FnOnce(&mut Inner)) -> Option<String> {
         let mut inner = self.inner.lock();
         let known = inner.status.divergence.is_some();

@@ -1,9 +1,10 @@
 //! Verifies that a group's replicas have identical states, while the group keeps serving.
 //!
-//! The leader writes *marks* to the log, each naming a slice of the state. Every replica cuts that
-//! slice when it applies the mark, and computes its digest in the background. The digest covers
-//! rows and payloads, not their layout in files. The next mark carries the leader's digest, and
-//! each replica compares it with its own.
+//! A nondeterministic bug or a memory fault would make replicas diverge silently. To detect that,
+//! the leader writes *marks* to the log, each naming a slice of the state. Every replica captures
+//! that slice when it applies the mark, and computes its digest in the background. The digest
+//! covers rows and payloads, not their layout in files. The next mark carries the leader's digest,
+//! and each replica compares it with its own (`ledger.rs`).
 //!
 //! A mark is a field of an empty batch, and changes no state. A *pass* covers the whole state once.
 
@@ -32,11 +33,11 @@ pub use ledger::Verification;
 
 /// The approximate size of a slice. It has at least one row.
 const SLICE_BYTES: usize = 256 << 10;
-/// Slices of a replica that wait for their digest. A replica that has more to do leaves one out.
+/// The limit on a replica's slices that wait for their digest. The replica skips further ones.
 pub(super) const SLICES_MAX: usize = 32;
 /// The timeout for the leader's own digest, which may wait behind checkpoints.
 const OWN_TIMEOUT: Duration = Duration::from_secs(60);
-/// Slices of a pass: a state of a terabyte.
+/// The limit on the slices of one pass. It allows for a state of a terabyte.
 const PASS_SLICES_MAX: u64 = 1 << 22;
 
 /// A mark as an extra field of [`crate::command::Batch`].
@@ -46,10 +47,10 @@ pub(super) struct Marked {
     pub(super) mark: Option<Mark>,
 }
 
-/// One mark.
+/// The instruction to digest one slice, together with the leader's digest of the previous one.
 #[derive(Clone, PartialEq, prost::Message)]
 pub(super) struct Mark {
-    /// Drawn at random for each pass.
+    /// The id of the pass, drawn at random.
     #[prost(uint64, tag = "1")]
     pub(super) pass: u64,
     /// Absent if this mark ends the pass.
@@ -63,13 +64,13 @@ pub(super) struct Mark {
     pub(super) slices: u64,
 }
 
-/// A slice of a state.
+/// The start and the size limit of a slice of the state.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub(super) struct Slice {
     /// Counts the slices of a pass, from 0.
     #[prost(uint64, tag = "1")]
     pub(super) number: u64,
-    /// As in [`Position`].
+    /// With `next`, the [`Position`] at which the slice starts.
     #[prost(uint64, tag = "2")]
     pub(super) table: u64,
     #[prost(uint64, tag = "3")]
@@ -102,13 +103,13 @@ impl Mark {
 pub struct Pass {
     /// The id of the pass, which replicas report too.
     pub pass: u64,
-    /// Its number of slices.
+    /// The number of slices that the pass had.
     pub slices: u64,
 }
 
 impl Group {
-    /// Puts the marks of one pass into the log, a slice after the other with this pause in between.
-    /// What other replicas find is in their own [`Group::verification`].
+    /// Runs one pass: appends a mark for each slice, with `pause` in between. Each replica reports
+    /// its result in its own [`Group::verification`].
     ///
     /// # Errors
     /// If this replica does not lead, or the state is replaced meanwhile.
@@ -137,7 +138,8 @@ impl Group {
         Err(ProposeError::Busy)
     }
 
-    /// A batch of no commands, at no time, changes nothing.
+    /// Appends a mark as an extra field of a batch that has no commands and no time, and so changes
+    /// no state.
     async fn write_mark(&self, mark: Mark) -> Result<(), ProposeError> {
         let mut batch = Batch::default().encode_to_vec();
         // Concatenated protobuf messages merge into one.
@@ -147,7 +149,7 @@ impl Group {
     }
 }
 
-/// A slice that was cut.
+/// The rows of a slice, as they were when its mark was applied.
 pub(in crate::group) struct Cut {
     pass: u64,
     number: u64,
@@ -183,7 +185,7 @@ impl Replica {
 }
 
 impl Cut {
-    /// Computes the slice's digest.
+    /// Computes the slice's digest, and records it in the ledger.
     pub(in crate::group) async fn look(self, group: GroupId, replica: Arc<Replica>, io: Io) {
         let Cut { pass, number, rows, next, _slot } = self;
         let count = rows.len() as u64;

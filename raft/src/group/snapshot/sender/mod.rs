@@ -1,11 +1,12 @@
-//! Sends a state while it keeps changing.
+//! Produces a consistent snapshot of a state that keeps changing, without copying the state.
 //!
-//! The sender first reads the rows of the last cut, in parts, with entries applied in between. Then
-//! it sends the deltas of all later cuts. These shrink as it catches up. After a small delta the
-//! snapshot is complete, and equals the state at that cut.
+//! Each checkpoint takes a *delta*: the rows that changed since the previous one. The sender first
+//! scans the rows in parts, with entries applied in between. Then it sends the deltas that
+//! checkpoints have taken meanwhile. These shrink as it catches up. A small delta *seals* the
+//! snapshot, which then equals the state at that checkpoint.
 //!
-//! So only changes are copied, the replica never blocks, and the log is needed only while the last
-//! delta is sent.
+//! So only changes are copied, and the replica never blocks. The log must be kept only from the
+//! sealing delta on. `serve.rs` drives the sender with the receiver's requests.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
@@ -30,10 +31,10 @@ const IDLE_MAX: Duration = Duration::from_secs(120);
 /// After the last chunk, the receiver may take this long to install.
 const INSTALL_MAX: Duration = Duration::from_secs(600);
 
-/// A cut with at most this many rows and chunks counts as small.
+/// A delta of at most this many rows and chunks is small enough to seal the snapshot.
 const LITTLE_ROWS: usize = 4_096;
 const LITTLE_CHUNKS: usize = 16;
-/// After this many larger cuts, the next one completes the snapshot anyway: the state changes
+/// After this many larger deltas, the next one seals the snapshot anyway, because the state changes
 /// faster than it can be sent.
 const CUTS_MAX: usize = 12;
 
@@ -44,26 +45,26 @@ pub(crate) struct SnapshotSender {
     core: Mutex<Core>,
     /// Locked while the next chunk is built.
     pub(crate) progress: tokio::sync::Mutex<Progress>,
-    /// Something was cut, or the sender failed.
+    /// Notified when a delta arrives, or the transfer fails.
     pub(crate) was_cut: Notify,
 }
 
 struct Core {
     deps: ScanCursor,
-    /// Cuts that were not merged yet, in order.
+    /// The deltas that are not merged into the transfer's progress yet, in order.
     cuts: Vec<Delta>,
-    /// Payloads of those cuts that are in files now.
+    /// The payloads of those deltas that have since been written to files.
     stored: Vec<Vec<(u64, Stored)>>,
-    /// Whether all has been sent that was read or cut.
+    /// Whether the scan and all deltas so far have been sent.
     is_even: bool,
-    /// Cuts since everything was read.
+    /// The number of deltas since the scan ended.
     cut_count: usize,
     bytes_max: usize,
-    /// The metadata of the cut that completes the snapshot.
+    /// The metadata of the state that the snapshot equals, once it is sealed.
     sealed: Option<SnapshotMeta>,
-    /// The receiver was given everything.
+    /// Whether the last chunk was handed out.
     has_all: bool,
-    /// The first entry that the receiver needs after what it has; known once the state is complete.
+    /// The first log entry that the receiver needs. It is known once the snapshot is sealed.
     needs: u64,
     has_failed: bool,
     used: Instant,
@@ -121,7 +122,7 @@ impl SnapshotSender {
         self.core.lock().has_failed
     }
 
-    /// Whether everything was given.
+    /// Whether the last chunk was handed out.
     pub(crate) fn has_all(&self) -> bool {
         self.core.lock().has_all
     }
@@ -143,13 +144,14 @@ impl SnapshotSender {
         core.sealed.as_ref().is_some_and(|meta| core.needs > next_after(meta))
     }
 
-    /// The receiver's log reaches to before this index.
+    /// Records that the receiver has all entries before `next`.
     pub(crate) fn reached(&self, next: u64) {
         let mut core = self.core.lock();
         core.needs = core.needs.max(next);
     }
 
-    /// Notes a cut of the state, under the state's lock.
+    /// Queues a checkpoint's delta for sending, and seals the snapshot if it can. Call it under the
+    /// state's lock.
     pub(crate) fn cut(&self, meta: &SnapshotMeta, delta: &Delta) {
         let mut core = self.core.lock();
         if core.sealed.is_some() || core.has_failed {
@@ -172,21 +174,23 @@ impl SnapshotSender {
         self.was_cut.notify_waiters();
     }
 
-    /// Payloads of what was cut are in files now, and need not be kept in memory.
+    /// Records that these payloads are now in files, so that the queued deltas need not keep them
+    /// in memory.
     pub(crate) fn stored(&self, stored: &[(u64, Stored)]) {
         let mut core = self.core.lock();
         if !core.has_all && !core.has_failed {
             core.stored.push(stored.to_vec());
         }
         drop(core);
-        // The receiver may have stopped asking, as an interrupted backup does.
+        // The merge cannot wait for a request: the receiver may be gone, such as an interrupted
+        // backup.
         if let Ok(mut progress) = self.progress.try_lock() {
             self.gather(&mut progress);
         }
     }
 
-    /// Reads the next rows, under the state's lock. `is_cut` means that the state equals its last
-    /// cut, which is durable.
+    /// Reads the next rows of the scan, under the state's lock. `is_checkpointed` means that a
+    /// durable checkpoint equals the state, so the snapshot can be sealed without another delta.
     pub(crate) fn read(&self, state: &State, is_cut: bool) -> Vec<RowUpdate> {
         let mut core = self.core.lock();
         let bytes_max = core.bytes_max;
@@ -198,7 +202,7 @@ impl SnapshotSender {
         words.collect()
     }
 
-    /// Merges new cuts. Call it often, so that their payloads can leave memory.
+    /// Merges new deltas into `progress`. Call it often, so that their payloads can leave memory.
     pub(crate) fn gather(&self, progress: &mut Progress) {
         let (cuts, stored) = {
             let mut core = self.core.lock();
@@ -256,12 +260,12 @@ pub(crate) struct Progress {
     /// cancelled.
     pub(crate) drawn: VecDeque<RowUpdate>,
     pub(super) omissions: Omissions,
-    /// The changes of all cuts since the start, each key once.
+    /// The unsent changes of all deltas, with only the latest value of each key.
     changed: BTreeMap<Bytes, Option<RowValue>>,
 }
 
 impl Progress {
-    /// Merges cuts in order, and updates payload locations.
+    /// Merges deltas in order, and replaces payloads in memory by their locations in files.
     pub(crate) fn merge(&mut self, cuts: Vec<Delta>, stored: Vec<Vec<(u64, Stored)>>) {
         for delta in cuts {
             let gone = delta.deletes.into_iter().map(|key| (key, None));
@@ -276,7 +280,7 @@ impl Progress {
         }
     }
 
-    /// Takes about `bytes_max` of the changes.
+    /// Moves about `bytes_max` of the changes to the rows for the next chunks.
     pub(crate) fn draw_changed(&mut self, bytes_max: usize) {
         let mut bytes = 0;
         while bytes < bytes_max
@@ -287,7 +291,7 @@ impl Progress {
         }
     }
 
-    /// The first `bytes_max` or so of the rows taken.
+    /// Returns the rows for the next chunk, about `bytes_max` of them, without removing them.
     pub(crate) fn first(&self, bytes_max: usize) -> Vec<RowUpdate> {
         let mut bytes = 0;
         let first = self.drawn.iter().take_while(|word| {

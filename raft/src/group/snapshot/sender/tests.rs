@@ -1,3 +1,9 @@
+//! Tests that a snapshot of a changing queue equals the queue's state at one checkpoint.
+//!
+//! The tests drive a sender by hand, without a network, while they apply commands and take deltas.
+//! They load the sent rows into a new machine and compare digests. Other tests check when a
+//! transfer fails or is dropped, and which log entries must be kept for its receiver.
+
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
@@ -14,7 +20,7 @@ use crate::machine::{Machine, MachineKind};
 const TO: NodeId = NodeId(2);
 const OTHER: NodeId = NodeId(3);
 
-/// A replica as its state machine changes it.
+/// A queue's replica, to which a test applies commands as the state machine would.
 struct Life {
     replica: Replica,
     next: u64,
@@ -58,7 +64,7 @@ impl Life {
         self.apply(QueueOp::Purge(Purge { forced: true }));
     }
 
-    /// Cuts a checkpoint, which is durable at once.
+    /// Takes the delta of a checkpoint, which counts as durable at once.
     fn cut(&self) {
         let updated = self.replica.update(None, |s| {
             let (meta, delta) = (s.meta(), s.machine.take_delta());
@@ -76,9 +82,9 @@ impl Life {
         self.replica.view(|s| self.senders().begin(to.0, to, 400, s))
     }
 
-    /// What comes next, if anything does: words, or the end.
+    /// Returns the next rows, an empty list at the end, or `None` if the sender waits for a delta.
     fn next(&self, sender: &SnapshotSender, progress: &mut Progress) -> Option<Vec<RowUpdate>> {
-        // The second time it is known that nothing is left.
+        // The first round may only discover that nothing is left, and the second then seals.
         for _ in 0..2 {
             let read = |s: &State| sender.read(s, self.replica.is_checkpointed(s));
             let words = self.replica.view(read);
@@ -122,11 +128,11 @@ fn it_ends_with_the_first_cut_after_everything_was_read() {
         apply_words(&mut rows, words);
         life.send();
     }
-    // Everything was read, but what was sent since the last cut is not known to the receiver.
+    // The scan is over, but the receiver lacks the messages since the last delta.
     assert!(sender.sealed().is_none() && sender.needs().is_none());
     life.cut();
     let (applied, digest_then) = (life.next, life.digest());
-    // What comes later is no part of it.
+    // Later changes are not part of the sealed snapshot.
     (0..5).for_each(|_| life.send());
     life.cut();
     while let Some(words) = life.next(&sender, &mut progress).filter(|words| !words.is_empty()) {
@@ -211,19 +217,19 @@ fn the_log_keeps_what_follows_a_state_until_its_receiver_has_come_far_enough() {
     let covered = life.replica.checkpointed();
     let tick =
         |to: u64, other: u64| senders.tick(&BTreeMap::from([(TO, to), (OTHER, other)]), covered);
-    // Who is told of the older state now is told of what both have.
+    // openraft is given the older snapshot, which both receivers have.
     assert_eq!(senders.oldest().unwrap().last_log_id, Some(log_id(1, sent - 1)));
     tick(0, 0);
     assert_eq!(senders.needs(), Some(sent));
     tick(sent + 7, 0);
     assert_eq!(senders.needs(), Some(sent + 7));
-    // Who has gone on from it is no reason to tell anybody of it.
+    // A snapshot no longer counts once its receiver has advanced past it.
     let oldest = || senders.oldest().and_then(|meta| meta.last_log_id).unwrap();
     assert_eq!(oldest(), log_id(1, sent + 19));
     assert!(oldest().index + 1 >= senders.needs().unwrap());
     tick(covered, 0);
     assert_eq!(senders.needs(), Some(sent + 20));
-    // The disk has the last word.
+    // A forced purge drops the transfers that needed the purged entries.
     assert!(senders.log_begins(sent + 21));
     assert!(senders.is_empty() && senders.oldest().is_none());
 }

@@ -1,8 +1,11 @@
-//! Checkpoints on a full disk.
+//! Tests that a full disk only delays a checkpoint, and that no change is lost.
+//!
+//! A store in memory rejects writes on demand. Once it accepts them again, the stored state must
+//! equal the machine's, and the delayed checkpoint must not have rewritten all rows.
 
 use super::*;
 
-/// A store whose disk can be full. It counts the rows that it is given.
+/// A store in memory, a switch that makes its disk full, and a count of the rows that it is given.
 #[derive(Default)]
 struct Filled(MemoryStore, AtomicBool, AtomicUsize);
 
@@ -79,7 +82,7 @@ async fn a_full_disk_delays_a_checkpoint_and_breaks_nothing() {
     assert_eq!(local.replica.checkpointed(), 2);
     assert_eq!(stored(&local).await.0, Some(log_id(1, 1)));
 
-    // What the lost deltas had is in the next checkpoint.
+    // The next checkpoint has the changes of the failed ones.
     store.1.store(false, Ordering::Relaxed);
     apply(&local, 4);
     checkpoint(&mut local).await;
@@ -88,14 +91,14 @@ async fn a_full_disk_delays_a_checkpoint_and_breaks_nothing() {
     assert_eq!(local.replica.checkpointed(), 5);
 }
 
-/// Applies and checkpoints on a store whose disk is full for two checkpoints. Returns how many rows
-/// the store was given then and afterwards.
+/// Applies three lists of commands, each followed by a checkpoint, of which the first two find the
+/// disk full. Returns the number of rows that the store was given in all three.
 async fn rows_after_a_full_disk(
     local: &mut StateMachine,
     store: &Filled,
     changes: [Vec<QueueOp>; 3],
 ) -> usize {
-    // So little that payloads stay with the rows, which are counted.
+    // The backlog is so small that its payloads stay in the rows, which are counted.
     apply_backlog(local, 5);
     checkpoint(local).await;
     store.2.store(0, Ordering::Relaxed);
@@ -115,7 +118,7 @@ async fn after_a_full_disk_a_checkpoint_has_what_changed_and_no_more() {
     let mut local = state_machine_on(store.clone());
     let send = QueueOp::Send(Send { entries: vec![SendEntry::default(); 3] });
     let receive = QueueOp::Receive(Receive { max: 10, visibility_ms: 1_000, ..Receive::default() });
-    // What was given to the full disk, old and new, goes before there is space.
+    // Both old messages and one from a failed checkpoint are deleted before there is space again.
     let receipts = (1..4).chain([5_001]).map(|sequence| Receipt { sequence, delivery: 1 });
     let delete = QueueOp::Delete(Delete { receipts: receipts.collect() });
     let changes = [vec![send.clone(), receive.clone()], vec![delete, send], vec![receive]];

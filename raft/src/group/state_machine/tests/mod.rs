@@ -1,3 +1,9 @@
+//! Tests that a checkpoint is consistent although entries and snapshots arrive while it is written.
+//!
+//! The tests call the adapter as openraft would, on a store in memory. They poll a checkpoint's
+//! future by hand, and change the state between the polls. The state that the store then loads must
+//! equal the machine's at the checkpoint's index.
+
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
@@ -41,7 +47,7 @@ fn state_machine_on(rows: Arc<dyn Store>) -> StateMachine {
     }
 }
 
-/// As if the entry at `index` had been applied: a queue with one more message.
+/// Simulates the entry at `index`, which adds one message to the queue.
 fn apply(state: &StateMachine, index: u64) {
     let configure =
         QueueOp::Configure(Configure { version: 1, retention_ms: 60_000, ..Configure::default() });
@@ -59,7 +65,7 @@ fn apply(state: &StateMachine, index: u64) {
     updated.unwrap();
 }
 
-/// As if an entry with these commands had been applied, each a call that is remembered.
+/// Simulates an entry with these commands. Each has an invocation id, so its reply is cached.
 fn apply_calls(state: &StateMachine, index: u64, ops: impl IntoIterator<Item = QueueOp>) {
     let commands = ops.into_iter().zip(0_u64..).map(|(op, call)| {
         let command = QueueCommand {
@@ -87,7 +93,7 @@ async fn a_checkpoint_after_a_purge_has_what_was_remembered_at_its_cut() {
     let mut builder = local.get_snapshot_builder().await;
     let mut built = std::pin::pin!(builder.build_snapshot());
     assert!(futures::poll!(built.as_mut()).is_pending(), "all rows under the lock");
-    // What comes later is not in it.
+    // Later commands are not in the checkpoint.
     apply_calls(&local, 3, vec![send; 2_000]);
     built.await.unwrap();
     assert_eq!(stored(&local).await, (Some(log_id(1, 2)), digest));
@@ -96,7 +102,7 @@ async fn a_checkpoint_after_a_purge_has_what_was_remembered_at_its_cut() {
     assert_eq!(stored(&local).await, (Some(log_id(1, 3)), digest));
 }
 
-/// A state with `messages` messages, applied up to `index`, put together in another one's store.
+/// Stages a snapshot in the store of `local`. It has `messages` messages, and ends at `index`.
 async fn state(local: &StateMachine, messages: u64, index: u64) -> (SnapshotMeta, Rows) {
     let other = state_machine();
     for at in 0..messages {
@@ -111,7 +117,7 @@ async fn state(local: &StateMachine, messages: u64, index: u64) -> (SnapshotMeta
     (meta, Rows::Staged(Fetches::default().hold(GROUP).unwrap(), Level::FIRST))
 }
 
-/// What the store would give a restarted node: the index it covers and a digest of the machine.
+/// Loads the checkpoint as a restarted node would. Returns its last entry and the machine's digest.
 async fn stored(state: &StateMachine) -> (Option<LogId>, u64) {
     let loaded = state.checkpointer.load(GROUP, MachineKind::Queue).await;
     let (header, machine) = loaded.unwrap().unwrap();
@@ -138,7 +144,7 @@ async fn a_checkpoint_never_lands_on_a_state_that_was_installed_after_its_cut() 
     let digest = local.replica.read(Machine::digest);
     assert_eq!(stored(&local).await, (Some(log_id(1, 500)), digest));
 
-    // The next one builds on what was installed.
+    // The next checkpoint builds on the installed snapshot.
     apply(&local, 501);
     checkpoint(&mut local).await;
     let digest = local.replica.read(Machine::digest);
@@ -156,7 +162,7 @@ async fn a_store_that_lost_the_base_gets_everything() {
     let mut builder = local.get_snapshot_builder().await;
     apply(&local, 3);
     let built = builder.build_snapshot().await.unwrap();
-    // openraft purges by what it hears; it need not hear of more than it asked for.
+    // openraft is told only the index that it requested, although the checkpoint covers more.
     assert_eq!(built.meta.last_log_id, Some(log_id(1, 2)));
     let digest = local.replica.read(Machine::digest);
     assert_eq!(stored(&local).await, (Some(log_id(1, 3)), digest));
@@ -180,7 +186,7 @@ async fn entries_are_applied_while_changes_are_gathered() {
         let mut local = state_machine();
         apply_backlog(&local, 2);
         checkpoint(&mut local).await;
-        // Some that the last checkpoint had change, and many come.
+        // Some messages of the last checkpoint change, and many new ones arrive.
         let receive = Receive { max: 10, visibility_ms: 1_000, ..Receive::default() };
         apply_calls(&local, 3, vec![QueueOp::Receive(receive); 50]);
         (4..24).for_each(|index| apply_thousand(&local, index));
@@ -214,7 +220,7 @@ async fn entries_are_applied_while_a_whole_state_is_gathered() {
         let mut whole = std::pin::pin!(full_state(&replica, &io));
         for index in 101..=105 {
             assert!(futures::poll!(whole.as_mut()).is_pending(), "gathered at once");
-            // Something comes and something goes.
+            // Messages are added and deleted during the scan.
             apply(&local, index);
             let receive = Receive { max: 10, visibility_ms: 1_000, ..Receive::default() };
             let receipts =
