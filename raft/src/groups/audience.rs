@@ -1,8 +1,9 @@
-//! Chooses the nodes that get every heartbeat. Heartbeats between all pairs would make an idle
-//! cluster's cost grow with the square of its nodes.
+//! Chooses which nodes get each of this node's heartbeats.
 //!
-//! A node gets every heartbeat while it follows a group that is led here, or is sent entries or
-//! commands. So leases and elections keep their timing. Other nodes get only the slow beats.
+//! Frequent heartbeats between all pairs would make an idle cluster's cost grow with the square of
+//! its nodes. So a node gets every heartbeat only while it follows a group that is led here, or
+//! while it is sent entries or commands. Leases and elections thus keep their timing. Other nodes
+//! get only the *slow beats*, which by default are every third heartbeat (`heartbeats.rs`).
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -19,20 +20,20 @@ pub(super) struct Audience(BTreeMap<NodeId, Recipient>);
 
 #[derive(Default)]
 struct Recipient {
-    /// The number of next heartbeats that it gets in any case.
+    /// The number of upcoming heartbeats that the node gets in any case.
     beats_left: u64,
-    /// The calls on its bulk link, as of the last heartbeat.
+    /// The number of calls on the link for entries and commands, as of the last heartbeat.
     calls: u64,
-    /// When it was last sent a heartbeat.
+    /// When the node was last sent a heartbeat.
     sent: Option<Duration>,
 }
 
 /// One round of heartbeats.
 #[derive(Clone, Copy)]
 pub(super) struct Beat {
-    /// The send time.
+    /// The uptime at which the round is sent.
     pub(super) sent: Duration,
-    /// Whether all nodes get it.
+    /// Whether all nodes get this round.
     pub(super) is_for_all: bool,
 }
 
@@ -42,7 +43,8 @@ impl Audience {
         self.0.entry(node).or_default().beats_left = NEEDED_BEATS;
     }
 
-    /// Decides whether a node gets a heartbeat. `calls` counts the calls on its bulk link.
+    /// Decides whether a node gets this heartbeat. `calls` counts the entries and commands that
+    /// were sent to it so far.
     pub(super) fn includes(
         &mut self,
         node: NodeId,
@@ -73,7 +75,7 @@ mod tests {
 
     const NODE: NodeId = NodeId(2);
 
-    /// How many of 300 heartbeats a node gets. Every third is for all.
+    /// Returns how many of 300 heartbeats a node gets, if every third is for all nodes.
     fn heartbeats(mut audience: Audience, calls: u64, answers: bool) -> u64 {
         let ((liveness, time), mut count) = (liveness(), 0);
         for number in 0..300_u64 {
@@ -93,7 +95,7 @@ mod tests {
     fn only_a_node_that_answers_and_is_not_needed_gets_fewer_heartbeats() {
         assert_eq!(heartbeats(Audience::default(), 0, true), 100);
         assert_eq!(heartbeats(Audience::default(), 0, false), 298);
-        // The first 64 include 22 of those for all.
+        // The first 64 beats include 22 of the 100 that all nodes get.
         assert_eq!(heartbeats(Audience::default(), 1, true), 142);
         let mut followed = Audience::default();
         followed.need(NODE);

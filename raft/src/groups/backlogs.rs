@@ -1,8 +1,9 @@
-//! Decides when growing backlogs go to payload files.
+//! Decides when a growing backlog of messages is written from memory to payload files.
 //!
-//! Their messages are durable in the log already, so the second write only frees memory. Most
-//! bursts are consumed soon, and then need no such write. So a backlog waits for a while, unless
-//! memory is tight. `--checkpoint-bytes` bounds its log meanwhile.
+//! The messages are already durable in the log, so this second write only frees memory. Most bursts
+//! are consumed soon, and then never need it. So a large backlog waits for 15 to 25 seconds before
+//! its checkpoint, unless memory is tight. `--checkpoint-bytes` bounds its log meanwhile. The
+//! maintenance task (`maintain.rs`) calls this in each pass.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -18,7 +19,7 @@ use crate::types::GroupId;
 
 /// Backlogs are worth writing once their unwritten payloads have this many bytes together.
 const UNWRITTEN_BYTES_MIN: u64 = 16 << 20;
-/// A smaller backlog does not count. Its payloads would stay in memory after a checkpoint.
+/// A smaller backlog does not count, because its payloads would stay in memory after a checkpoint.
 const BACKLOG_BYTES_MIN: u64 = 6 << 20;
 /// How long a backlog then waits for its consumers. Each replica draws its own time. Otherwise all
 /// would write at once, and no majority would have an idle disk for the log. The wait ends before
@@ -52,7 +53,8 @@ impl Backlogs {
         }
     }
 
-    /// `unwritten` has the bytes of all backlogs. One that is missing waits anew when it returns.
+    /// Returns the groups to checkpoint now. `unwritten` lists all backlogs with their bytes. A
+    /// backlog that is not listed starts a new wait when it returns.
     fn take_due(
         &mut self,
         unwritten: &[(GroupId, u64)],
@@ -95,7 +97,7 @@ mod tests {
         }
     }
 
-    /// The seconds of the first 70 in which the backlog is written.
+    /// Returns the seconds, out of the first 70, in which the backlog is written.
     async fn writes(drawn: u64, is_tight: bool, is_large: fn(u64) -> bool) -> Vec<u64> {
         let (mut backlogs, mut seconds) = (Backlogs::default(), Vec::new());
         for second in 0..70 {

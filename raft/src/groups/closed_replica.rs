@@ -1,4 +1,9 @@
-//! Handles messages for a replica that is not open. They wake it if it is parked.
+//! Handles a peer's messages for a replica that is not open on this node.
+//!
+//! The replica may be parked (`parked.rs`), newly created, or quarantined. Most messages wake a
+//! parked replica, and are passed on once it is open. Requests for log entries, and for the
+//! payloads of a replica that cannot open, are answered from its files. So damaged replicas can
+//! repair each other.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,21 +20,22 @@ use crate::peers::snapshot::BACKUP;
 use crate::planted::{Bug, planted};
 use crate::types::{GroupId, NodeId};
 
-/// The catalog's replica here may hear of a new group a little later than others. How often, and
-/// after which pause, the group is looked for.
+/// This node's catalog may learn of a new group slightly later than other nodes. So a missing group
+/// is looked up this many times, with `PAUSE` in between.
 const LOOKS_MAX: usize = 20;
 const PAUSE: Duration = Duration::from_millis(10);
-/// After this long, payloads come from the files of a replica that has not opened.
+/// If a replica has not opened after this long, payloads are read from its files instead.
 const WAKE_MAX: Duration = Duration::from_secs(1);
 
-/// A replica that was not open when a message came.
+/// Stands in for a replica that was not open when a message arrived.
 struct ClosedReplica {
     groups: Arc<Groups>,
     id: GroupId,
 }
 
 impl Groups {
-    /// The replica of a group for messages of others. Messages open it if it is parked.
+    /// Returns the handler for a peer's messages to a group. A message opens the replica if it is
+    /// parked.
     pub fn service(self: &Arc<Self>, id: GroupId) -> Arc<dyn ReplicaService> {
         match self.get(id) {
             Some(group) => group,
@@ -90,7 +96,8 @@ impl ReplicaService for ClosedReplica {
         request: pb::PayloadRequest,
     ) -> BoxFuture<'static, Result<pb::PayloadReply, Status>> {
         async move {
-            // Waking a replica that is being repaired would wait for the peer that asks.
+            // A replica that is being repaired may itself wait for the requesting peer, so this
+            // times out.
             let open = tokio::time::timeout(WAKE_MAX, self.open()).await;
             match open.ok().flatten() {
                 Some(group) => group.give_payloads(request).await,
@@ -122,7 +129,8 @@ impl ReplicaService for ClosedReplica {
         offer: pb::SnapshotOffer,
     ) -> BoxFuture<'static, Result<pb::SnapshotTaken, Status>> {
         async move {
-            // A new replica fetches its state itself. Its leader must learn that it has no room.
+            // A new replica fetches its state itself, but its leader must learn if the disk has no
+            // space.
             let deps = &self.groups.deps;
             deps.fetches.room.check_again(deps, self.id)?;
             let group = self.open_for_state().await?;
@@ -136,7 +144,8 @@ impl ReplicaService for ClosedReplica {
         request: pb::SnapshotRequest,
     ) -> BoxFuture<'static, Result<pb::SnapshotChunk, Status>> {
         async move {
-            // Damaged replicas that are being opened would wait for each other. They ask again.
+            // Damaged replicas that are opening could wait for each other, so peers time out and
+            // retry.
             let limit = if NodeId(request.from) == BACKUP { Duration::MAX } else { 2 * WAKE_MAX };
             let group = tokio::time::timeout(limit, self.open_for_state()).await;
             let group = group.map_err(|_| Status::not_found("the replica is being opened"))??;

@@ -1,12 +1,13 @@
 //! Discards a quarantined replica's log when the disk has no room to evict it (`evicted_log.rs`).
 //!
-//! Otherwise one replica would pin the WAL's segments and stall the whole node. The entries are
-//! discarded only once another replica has applied an entry that this one never had. A majority
-//! then holds that entry and all before it. If no replica confirms that, everything stays.
+//! A quarantined replica never purges, so it would pin the WAL's segments and stall the whole node.
+//! Its entries are discarded only once another replica has applied an entry that this one never
+//! had. A majority then holds that entry and all before it. If no replica confirms that, the log
+//! stays.
 //!
 //! The vote and a purge mark remain, so the replica cannot vote twice in a term. Its checkpoint is
-//! now behind its log. So on reopening it installs a snapshot that covers all it ever acknowledged,
-//! before it votes or counts again.
+//! now behind its log. So when it reopens, it installs a snapshot that covers all it ever
+//! acknowledged, before it votes or counts towards a majority again.
 
 use std::io;
 use std::time::Duration;
@@ -37,7 +38,7 @@ impl Groups {
         let mut log = LogStore::new(log, self.deps.env.io.clone());
         let bytes = log.wal().bytes_since_purge();
         let gone = self.evicted_logs.unless_opening(id, async || {
-            // An operator may have had it begin an epoch meanwhile.
+            // An operator may have started a new epoch on this replica meanwhile.
             match log.wal().last_index() == Some(last) {
                 true => log.discard_log().await.map(|()| true),
                 false => Ok(false),
@@ -57,7 +58,8 @@ impl Groups {
         let nodes = self.deps.peers.known();
         let asked = nodes.into_iter().map(|node| self.ask_applied(id, node));
         let answers = join_all(asked).await;
-        // The applied entries are those before that index.
+        // `applied` is a count, so entry `last + 1` is applied only if the count exceeds that
+        // index.
         let mut answers = answers.into_iter().flatten();
         answers.any(|applied| applied > last.0 + 1)
     }

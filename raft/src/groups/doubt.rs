@@ -1,7 +1,9 @@
-//! Ends the doubt about a log whose end may be lost, once every replica has checked its part.
+//! Returns a node's WAL to normal after its end may have been lost.
 //!
-//! A replica that opens does so by itself (`group/open/repair.rs`). A parked one is compared with
-//! the others here, and is opened only if they are ahead, or all in doubt.
+//! A WAL is *in doubt* if its newest file is short or missing, so any replica may have lost votes
+//! or entries. The doubt ends once every replica has checked its log against its peers. A replica
+//! that opens does so by itself (`group/open/repair.rs`). A parked replica is compared here, and is
+//! opened only if a peer is ahead of it or all are in doubt.
 
 use std::time::Duration;
 
@@ -10,12 +12,13 @@ use crate::group::Others;
 use crate::types::{GroupId, NodeId};
 use crate::wal::WalError;
 
-/// The pause before the replicas that are left are checked again.
+/// The pause before the remaining replicas are checked again.
 const PAUSE: Duration = Duration::from_secs(1);
 
 impl Groups {
-    /// Returns when none of `groups` is in doubt any more. They must include all that this node had
-    /// before its start. `replicas` gives the nodes of a group, while it is placed here.
+    /// Returns when none of `groups` is in doubt any more. The list must include every group that
+    /// this node had before it started. `replicas` gives a group's nodes, or `None` if it is no
+    /// longer placed here.
     ///
     /// # Errors
     /// If the log has ended.
@@ -38,7 +41,7 @@ impl Groups {
                 if !self.is_certain(id, &replicas).await {
                     groups.push(id);
                 } else if let Some(log) = self.deps.wal.find(id) {
-                    // It may have been removed just now.
+                    // The log may have been removed just now.
                     let _ = log.end_doubt();
                 }
             }

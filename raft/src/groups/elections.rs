@@ -1,7 +1,10 @@
-//! Starts elections for leaderless replicas. One task does this for all groups of a node.
+//! Starts elections for replicas without a leader. One task does this for all groups of a node, in
+//! place of a timer for each group.
 //!
-//! It limits the concurrent elections, and prefers groups in use. If thousands of groups campaigned
-//! at once, a busy node would finish no election before its timeout.
+//! When a node fails, thousands of groups lose their leader. If all campaigned at once, a busy node
+//! would finish no election before its timeout. So the concurrent elections are limited, and groups
+//! in use go first. Time is counted in *steps*, of which a heartbeat interval has three
+//! (`heartbeats.rs`).
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,23 +14,23 @@ use super::heartbeats::STEPS;
 use crate::group::{Group, Timing};
 use crate::types::GroupId;
 
-/// The limit on concurrent elections. Each failure doubles the free slots that a group needs, so
-/// hopeless groups do not block others.
+/// The limit on concurrent elections. It halves for a group with each of its first three failures,
+/// so groups that cannot elect a leader do not block others.
 const UNDER_WAY_MAX: usize = 32;
 /// The delay between the campaigns of a group's replicas, in steps. It lets the first one win.
 const TURN_STEPS: u64 = 3;
-/// The time that a returning leader has to resume its groups. Otherwise a briefly paused node would
-/// lose them all, and the elections would cause the next pause.
+/// The steps that a returning leader has to resume its groups. Otherwise a briefly paused node
+/// would lose them all, and the elections would cause the next pause.
 const RETURN_STEPS: u64 = 8 * STEPS;
 
-/// The replicas without a leader.
+/// The replicas without a leader, and when each campaigns next.
 #[derive(Default)]
 pub(super) struct Elections(BTreeMap<GroupId, Leaderless>);
 
 struct Leaderless {
-    /// The step at which it campaigns next.
+    /// The step at which the replica campaigns next.
     due: u64,
-    /// How often it has campaigned.
+    /// How often the replica has campaigned.
     tries: u32,
 }
 
@@ -36,7 +39,7 @@ impl Elections {
         self.0.is_empty()
     }
 
-    /// Adds a replica that was found without a leader, unless it is known.
+    /// Schedules a campaign for a replica without a leader, unless one is scheduled already.
     pub(super) fn add(&mut self, group: &Group, now: u64) {
         self.0.entry(group.id()).or_insert_with(|| {
             let timeout = match group.may_hear_its_leader() {
@@ -91,12 +94,14 @@ impl Groups {
     }
 }
 
-/// Whether a group may begin an election beside those under way. The catalog always may.
+/// Whether a group may start an election while `running` others are in progress. The catalog always
+/// may.
 fn has_place(id: GroupId, tries: u32, under_way: usize) -> bool {
     id == GroupId::CATALOG || under_way < UNDER_WAY_MAX >> tries.min(3)
 }
 
-/// An error means that the replica has stopped, which `Group::fault` reports.
+/// Campaigns in the background. An error means that the replica has stopped, which `Group::fault`
+/// reports.
 fn campaign(group: Arc<Group>) {
     tokio::spawn(async move { group.campaign().await });
 }

@@ -1,12 +1,12 @@
 //! Evicts a quarantined replica's log from the WAL to its own file.
 //!
-//! A quarantined replica never purges, so it would pin all later segments. When the WAL needs them,
-//! its entries, vote and purge mark move to `quarantine/GROUP.log`. The next attempt to open the
-//! replica moves them back.
+//! A quarantined replica never purges, so it would pin all later segments of the WAL that all
+//! groups share. When the WAL needs that space, the replica's entries, vote and purge mark move to
+//! `quarantine/GROUP.log`. The next attempt to open the replica moves them back.
 //!
 //! The file is durable before the WAL forgets the replica, and is removed only once the WAL has
-//! everything again. After a crash in between, the file wins. `discard_log.rs` handles a disk with
-//! no room for it.
+//! everything again. After a crash in between, the file takes precedence. `discard_log.rs` handles
+//! a disk that has no space for the file.
 //!
 //! The file has a magic, a format version (4 bytes, little-endian) and frames. A frame is a length
 //! (4), a CRC-32C (4) and a protobuf message. The first message is a [`Head`], and the others are
@@ -30,12 +30,12 @@ use crate::types::{GroupId, LogIndex};
 use crate::wal::{GroupLog, Wal};
 
 const EXTENSION: &str = "log";
-/// The pause after a failed attempt, because each may write a lot.
+/// The pause after a failed eviction, because each attempt may write a lot.
 const PAUSE: Duration = Duration::from_secs(5);
 const MAGIC: &[u8; 8] = b"MLRASID\0";
 const VERSION: u32 = 1;
 const FRAME_HEAD_BYTES: usize = 8;
-/// Entries of one frame, unless a single one is longer.
+/// The byte limit on the entries of one frame, unless a single entry is longer.
 const CHUNK_BYTES: usize = 1 << 20;
 const NEW_EXTENSION: &str = "log.new";
 
@@ -46,7 +46,7 @@ pub(super) struct EvictedLogs {
     io: Io,
     directory: PathBuf,
     known: Mutex<BTreeSet<GroupId>>,
-    /// Replicas that are being opened. Their logs are not to be moved.
+    /// The replicas that are being opened, whose logs must not be evicted.
     opening: tokio::sync::Mutex<BTreeSet<GroupId>>,
     /// No eviction is tried before this time.
     paused_until: Mutex<Option<Instant>>,
@@ -78,7 +78,7 @@ impl EvictedLogs {
         self.known.lock().contains(&id).then(|| self.path(id))
     }
 
-    /// Does something with a replica's log, unless the replica is being opened.
+    /// Runs `body`, unless the replica is being opened. No replica starts to open meanwhile.
     pub(super) async fn unless_opening<T>(
         &self,
         id: GroupId,
@@ -99,7 +99,7 @@ impl EvictedLogs {
             return Ok(false);
         }
         if self.known.lock().contains(&id) {
-            // A restore was interrupted.
+            // An interrupted restore has left a partial copy in the WAL.
             wal.forget(id).await?;
             return Ok(true);
         }
@@ -119,7 +119,8 @@ impl EvictedLogs {
         Ok(true)
     }
 
-    /// Restores an evicted log. It is not evicted again before [`EvictedLogs::opened`].
+    /// Moves a replica's log back into the WAL, if it was evicted. It is not evicted again before
+    /// [`EvictedLogs::finish_opening`].
     pub(super) async fn take(&self, wal: &Wal, id: GroupId) -> io::Result<()> {
         self.opening.lock().await.insert(id);
         if !self.known.lock().contains(&id) {
@@ -157,7 +158,7 @@ impl EvictedLogs {
         Ok(())
     }
 
-    /// The replica is open, or could not be opened.
+    /// Allows eviction again, after an attempt to open the replica has succeeded or failed.
     pub(super) async fn opened(&self, id: GroupId) {
         self.opening.lock().await.remove(&id);
     }
@@ -190,26 +191,27 @@ struct Head {
     vote: Option<Bytes>,
     #[prost(bytes = "bytes", optional, tag = "2")]
     committed: Option<Bytes>,
-    /// The last purged index and what the replica noted with it.
+    /// The last purged index. `description` is the purge mark that was stored with it.
     #[prost(uint64, optional, tag = "3")]
     purged: Option<u64>,
     #[prost(bytes = "bytes", tag = "4")]
     description: Bytes,
-    /// The entries that follow.
+    /// With `end`, the range of the entries that follow.
     #[prost(uint64, tag = "5")]
     first: u64,
     #[prost(uint64, tag = "6")]
     end: u64,
 }
 
-/// Entries, in order.
+/// Consecutive encoded entries.
 #[derive(Clone, PartialEq, Message)]
 struct Chunk {
     #[prost(bytes = "bytes", repeated, tag = "1")]
     bodies: Vec<Bytes>,
 }
 
-/// A failed attempt removes its file, because the disk may need the space.
+/// Writes a log under a temporary name, and renames the file. A failed attempt removes the file,
+/// because the disk may need the space.
 fn write(
     disk: &dyn Disk,
     cipher: &Cipher,
@@ -218,7 +220,7 @@ fn write(
     log: &GroupLog,
 ) -> io::Result<()> {
     let fresh = place.with_extension(NEW_EXTENSION);
-    // Left over from an interrupted attempt.
+    // An interrupted attempt may have left this file.
     remove_if_there(disk, &fresh)?;
     if let Err(error) = write_new(disk, cipher, &fresh, log) {
         remove_if_there(disk, &fresh)?;

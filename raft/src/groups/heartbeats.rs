@@ -1,4 +1,10 @@
-//! Sends and answers this node's heartbeats. `node_liveness` explains what they replace.
+//! The task that sends this node's heartbeats, and the handler that answers those of other nodes.
+//!
+//! One heartbeat between two nodes replaces the Raft heartbeats of all groups that they share
+//! (`node_liveness`). The same task also stands in for the groups' timers. At each beat it checks
+//! the replicas that are marked dirty, lets leaders send Raft heartbeats where needed, and starts
+//! elections (`elections.rs`). A heartbeat also names the groups that this node no longer leads,
+//! which frees their followers to vote.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Weak};
@@ -16,23 +22,25 @@ use crate::node_liveness::Received;
 use crate::peers::pb::{self, frame::Body};
 use crate::types::{GroupId, NodeId};
 
-/// Checks of leaderless replicas between two heartbeats.
+/// A heartbeat interval has this many steps. While a group has no leader, the task runs at each
+/// step.
 pub(super) const STEPS: u64 = 3;
-/// The grants listed in one reply. With 3,000 groups each is listed within 10 seconds.
+/// The limit on the lease grants that one reply lists. With 3,000 groups, each is listed within 10
+/// seconds.
 const NAMED_MAX: usize = 64;
-/// Ended groups that a heartbeat names.
+/// The limit on the ended leaderships that one heartbeat reports.
 const ENDED_MAX: usize = 4096;
 /// Expired grants are removed after this many heartbeats.
 const FORGET_BEATS: u64 = 64;
 
 /// All replicas are checked after this many heartbeats, dirty or not.
 const ALL_BEATS: u64 = 32;
-// The followers of a quiet group are needed again before they would lose a heartbeat.
+// A check of all replicas must mark a quiet group's followers as needed before they lose a beat.
 const _: () = assert!(ALL_BEATS < NEEDED_BEATS);
-/// The longest time between two slow beats.
+/// The longest time between two heartbeats that go to all nodes.
 const SLOW_GAP_MS_MAX: u64 = 500;
 
-/// The results of the last checks.
+/// The heartbeat task's state between beats.
 #[derive(Default)]
 struct Seen {
     /// The state of the links, on which quiet replicas depend.
@@ -41,7 +49,7 @@ struct Seen {
     next_all: u64,
     /// The groups that this node leads, and the terms.
     led: BTreeMap<GroupId, u64>,
-    /// The groups that it no longer leads, which the others must be told.
+    /// The groups that this node no longer leads, and has yet to report to the other nodes.
     ended: BTreeMap<GroupId, u64>,
     elections: Elections,
     audience: Audience,
@@ -49,12 +57,12 @@ struct Seen {
     slow_beat: Option<Instant>,
 }
 
-/// How this node and another one stand: whether they are connected, and [`NodeLiveness::epochs`].
+/// The state of the link to one peer: whether it is connected, and its [`NodeLiveness::epochs`].
 ///
 /// [`NodeLiveness::epochs`]: crate::node_liveness::NodeLiveness::epochs
 type LinkState = (NodeId, bool, [Option<u64>; 2]);
 
-/// An answered heartbeat, and when it was sent.
+/// A node's reply to a heartbeat, and the uptime at which the heartbeat was sent.
 type Answer = (NodeId, Duration, pb::NodeHeartbeatReply);
 
 /// Sends heartbeats and starts elections, for as long as the node's groups exist.
@@ -97,12 +105,13 @@ pub(super) async fn send(groups: Weak<Groups>, cadence: Cadence) {
 }
 
 impl Groups {
-    /// When this node sends heartbeats.
+    /// The moments at which this node sends heartbeats.
     pub fn cadence(&self) -> Cadence {
         self.deps.cadence
     }
 
-    /// When this node sends heartbeats to all nodes. An epoch outlasts the gap by one heartbeat.
+    /// The moments at which all nodes get a heartbeat. Their gap is at least one heartbeat shorter
+    /// than a lease, so liveness epochs do not end in between.
     pub fn slow_cadence(&self) -> Cadence {
         let timing = &self.deps.timing;
         let gap_ms = timing.election_max_ms.saturating_sub(timing.heartbeat_ms);
@@ -161,7 +170,8 @@ impl Groups {
         dirty_groups.into_iter().filter_map(|id| self.get(id)).collect()
     }
 
-    /// One heartbeat for each node that can be reached and is due for one, and its answer.
+    /// Sends a heartbeat to each connected node that is due for one. Returns the futures of the
+    /// replies.
     fn heartbeats(
         &self,
         seen: &mut Seen,
@@ -181,7 +191,7 @@ impl Groups {
             terms: told.iter().map(|(_, term)| *term).collect(),
             stopping: false,
         };
-        // A lost heartbeat is harmless, because replies list the grants.
+        // Losing this report is harmless: replies list their grants, so it is then sent again.
         ended.retain(|id, _| told.last().is_some_and(|(last, _)| id > last));
         let deadline = Duration::from_millis(self.deps.timing.election_max_ms);
         let sent = self.deps.env.uptime.uptime();

@@ -1,4 +1,8 @@
-//! Opens, closes and deletes replicas.
+//! Opens, closes and deletes this node's replicas, and keeps the table of open ones current.
+//!
+//! The node decides from the catalog which replicas it should have, and calls these methods.
+//! `group/open` does the loading and repair. This file adds what spans attempts: it respects
+//! quarantines, restores an evicted log, and quarantines a replica that fails to open.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -16,24 +20,25 @@ use crate::quarantine::{Broken, Cause};
 use crate::store::StoreError;
 use crate::types::{GroupId, NodeId};
 
-/// The pause after a failed repair, as a multiple of its duration, and its limit.
+/// The pause after a failed repair is this multiple of the attempt's duration, up to the limit
+/// below.
 const DAMAGE_PAUSE_FACTOR: u32 = 4;
 const DAMAGE_PAUSE_MAX: Duration = Duration::from_secs(30);
 
 impl Groups {
-    /// Opens this node's replica of a group. `prelude` is asked before each batch that this node
-    /// proposes as leader: the commands it gives go first. `origin` says how a replica begins that
-    /// has nothing yet.
+    /// Opens this node's replica of a group. While this node leads, it calls `prelude` before each
+    /// batch, and puts the returned commands first. `origin` says how a replica without any data
+    /// starts.
     ///
-    /// Not to be called twice at the same time for the same group.
+    /// Two calls for the same group must not run at the same time.
     ///
     /// # Errors
-    /// See [`OpenError`]. After [`OpenError::NoState`] the group is not open, and the caller tries
-    /// again when it thinks that one of `replicas` may have come back. After
-    /// [`OpenError::Quarantined`] it tries again when [`Groups::retries`] says so.
+    /// See [`OpenError`]. After [`OpenError::NoState`], the caller retries when one of `replicas`
+    /// may have come back. After [`OpenError::Quarantined`], it retries when [`Groups::retries`]
+    /// changes.
     ///
-    /// The future is boxed so that openraft is compiled here and only here. The compiler makes the
-    /// code of an `async fn` again in each crate that awaits it, with all that it calls.
+    /// The future is boxed so that openraft is compiled only in this crate. An `async fn` is
+    /// compiled again in each crate that awaits it, with all that it calls.
     pub fn open<'a>(
         self: &'a Arc<Self>,
         id: GroupId,
@@ -78,7 +83,8 @@ impl Groups {
             self.parked.remove(id);
             self.deps.dirty_groups.add(id);
             group.replica().note_update();
-            // It may lead already, and workers woken by that did not find it here.
+            // The replica may lead already, and workers that were woken for that could not find it
+            // yet.
             self.deps.wakes.tell(id, &BTreeSet::from([Wake::NewLeader]));
         }
         self.evicted_logs.opened(id).await;
@@ -86,7 +92,7 @@ impl Groups {
             Ok(group) => group,
             Err(OpenError::Broken(broken)) => return Err(self.quarantine(id, broken).into()),
             Err(OpenError::Damaged(damage)) => return Err(self.note_damage(id, damage, begun)),
-            // Only this attempt has found the damage. The next one repairs it.
+            // This attempt has only just found the damage. The next one repairs it.
             Err(OpenError::Files(_) | OpenError::Raft(_))
                 if !self.deps.wal.group(id).damaged().is_empty() =>
             {
@@ -103,7 +109,8 @@ impl Groups {
         Ok(group)
     }
 
-    /// Quarantines a replica that lacks something, after an attempt that began at `begun`.
+    /// Quarantines a damaged replica, and schedules the next repair. The failed attempt started at
+    /// `begun`.
     fn note_damage(&self, id: GroupId, damage: Damage, begun: Instant) -> OpenError {
         let broken = Broken { cause: Cause::Damage, index: None, reason: damage.reason(id) };
         // If all others have answered, another attempt soon would only repeat the work.
@@ -116,7 +123,7 @@ impl Groups {
         OpenError::NoState(id)
     }
 
-    /// Closes a group that was deleted and forgets it.
+    /// Closes the replica of a deleted group, and deletes its data.
     ///
     /// # Errors
     /// If the log or the store fails.
@@ -128,8 +135,8 @@ impl Groups {
         self.forget(id).await
     }
 
-    /// Closes a replica whose group has no member here any more, and forgets it. Should the group
-    /// move here again, it is opened with [`Origin::Joins`].
+    /// Closes a replica that has been removed from its group, and deletes its data. If the group
+    /// moves here again, it is opened with [`ReplicaOrigin::Joins`].
     ///
     /// # Errors
     /// If the log or the store fails.
@@ -169,7 +176,8 @@ impl Groups {
         Ok(())
     }
 
-    /// Ends all replicas. What they acknowledged is durable already.
+    /// Shuts down all replicas. Nothing needs flushing, because all that they acknowledged is
+    /// durable.
     pub async fn shutdown(&self) {
         self.ended.store(true, Ordering::Release);
         self.parked.clear();
@@ -178,7 +186,8 @@ impl Groups {
     }
 }
 
-/// A corrupt file affects one replica; an unreadable disk affects the node.
+/// Classifies an error of an evicted log. A corrupt file affects one replica, but an unreadable
+/// disk affects the node.
 fn unreadable(error: io::Error) -> OpenError {
     match error.kind() {
         io::ErrorKind::InvalidData | io::ErrorKind::UnexpectedEof | io::ErrorKind::NotFound => {

@@ -1,4 +1,8 @@
-//! Tells a worker which groups need its attention.
+//! Lets a background worker sleep until a group has work for it.
+//!
+//! State machines emit a [`Wake`] when an entry creates work, such as a message in the outbox
+//! (`group/wakes.rs`). A [`GroupListener`] returns the groups whose wakes its worker has selected.
+//! Some work arises without an entry, so the listener also returns all groups every 30 seconds.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -26,14 +30,14 @@ pub struct Listener {
 pub enum WakeReason {
     /// These groups were woken.
     These(BTreeSet<GroupId>),
-    /// Any group may have been woken.
+    /// Any group may have work, because wakes were too many or were skipped.
     Any,
-    /// A routine check of all groups: at the start, and twice a minute.
+    /// It is time for the routine check of all groups, which runs at the start and twice a minute.
     Routine,
 }
 
 impl Groups {
-    /// Listens to the wakes that `hears` picks.
+    /// Returns a listener for the wakes that `wakes_on` selects.
     pub fn listen(self: &Arc<Self>, hears: fn(Wake) -> bool) -> Listener {
         let mut all = tokio::time::interval(ALL_INTERVAL);
         all.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -53,7 +57,7 @@ impl Listener {
         }
     }
 
-    /// Like `next`, but includes closed groups.
+    /// Like `next`, but returns the reason, so that the caller can check closed groups too.
     pub async fn hear(&mut self) -> WakeReason {
         tokio::select! {
             // Busy groups must not delay the routine check.

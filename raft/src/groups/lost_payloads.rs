@@ -1,9 +1,11 @@
-//! Finds the payloads of an open group that are damaged on all replicas, and gives them up.
+//! Finds the payloads of an open group that are damaged on all replicas, and accepts their loss.
 //!
-//! Only an operator starts this. A placeholder becomes the payload's patch, and the other replicas
-//! fetch it like any good copy. A queue gets none: the caller removes its messages with a command.
+//! Without a good copy, reads of such a payload fail for ever. Only an operator starts this, with
+//! `millrace cluster accept-loss`. A placeholder is written as the payload's *patch*, the file that
+//! is read in place of damaged bytes. The other replicas then fetch it like any good copy. A queue
+//! gets no placeholder, because the caller removes its messages with a command.
 //!
-//! Replicas that have all lost a file or its list cannot be patched. They close instead.
+//! Patches cannot replace a whole lost file or its list of payloads. Such replicas close instead.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
@@ -18,7 +20,7 @@ use crate::machine::{MachineKind, Stored};
 use crate::store::{Diagnosis, Location, RepairState};
 use crate::types::{GroupId, Millis, NodeId};
 
-/// One search reads at most this many files, and ends with this many lost payloads.
+/// The limits on one search: the files that it reads, and the lost payloads that it returns.
 const FILES_MAX: usize = 8;
 const LOST_MAX: usize = 1_024;
 
@@ -28,16 +30,17 @@ type Attempt<T> = Result<T, Box<dyn Error + Send + Sync>>;
 pub struct LostPayload {
     /// A message's sequence, or a block's number.
     pub number: u64,
-    /// The indexes of a shard's records. For other kinds, only `number`.
+    /// The indexes of a shard's records in the block. For other machines, the range has only
+    /// `number`.
     pub indexes: Range<u64>,
-    /// When they arrived; 0 if that is unknown.
+    /// The arrival times of the records, or 0 if they are unknown.
     pub times: RangeInclusive<Millis>,
     location: Location,
     stored: Stored,
 }
 
 impl Groups {
-    /// For each group, the number of damaged places whose repair has failed so far.
+    /// Returns for each group the number of damaged locations whose repair has failed so far.
     pub fn unrepaired(&self) -> BTreeMap<u64, u64> {
         let mut counts = BTreeMap::new();
         for location in self.deps.checkpointer.damage().list(RepairState::Failed) {
@@ -80,7 +83,7 @@ impl Groups {
         Ok(lost)
     }
 
-    /// Durably puts a placeholder in the place of a payload, unless that is a queue's.
+    /// Durably replaces a lost payload by a placeholder. Does nothing for a queue.
     ///
     /// # Errors
     /// If the replica has closed, or the patch cannot be written.
@@ -112,7 +115,8 @@ impl Groups {
         Ok(false)
     }
 
-    /// Closes a replica, even if its group loses its majority. It reopens once it is whole.
+    /// Closes a replica, even if its group loses its majority. The replica reopens once it is
+    /// repaired.
     pub fn close_damaged(&self, id: GroupId) {
         if let Some(group) = self.get(id) {
             group.replica().close_for_repair("a payload file or both copies of a list are lost");
@@ -125,7 +129,7 @@ impl Groups {
         failed
     }
 
-    /// The payloads of a file that cannot be read.
+    /// Lists the unreadable payloads of a file.
     async fn damaged_in(&self, file: Location) -> Attempt<Vec<(u64, Stored)>> {
         let store = &self.deps.checkpointer;
         let contents = store.run(file.group, move |store| store.contents_to_repair(file)).await?;
@@ -136,7 +140,8 @@ impl Groups {
     }
 }
 
-/// A learner need not answer, because it may be waiting for a snapshot with this very payload.
+/// Whether any member has a good copy. A learner need not answer, because it may be waiting for a
+/// snapshot that contains this very payload.
 async fn has_copy(group: &Group, number: u64, own: &Stored, without: &[NodeId]) -> Attempt<bool> {
     let ((voters, _), mut copies, mut silent) = (group.members(), group.copies(number), None);
     while let Some((node, copy)) = copies.next().await {

@@ -1,5 +1,10 @@
-//! Maintains updated replicas twice a second: faults, log size and the pace of time. It also
-//! checkpoints early when memory is short.
+//! The maintenance task, which keeps the node's WAL and memory bounded.
+//!
+//! Replicas have no timers of their own. Twice a second, this task visits those that were updated.
+//! It quarantines failed replicas, triggers checkpoints and purges (`group/log_compaction.rs`), and
+//! writes lasting backlogs to files (`backlogs.rs`). It compacts harder when the WAL is over its
+//! budget or the disk is nearly full. [`Groups::relieve_memory`] checkpoints early when memory is
+//! short.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -21,7 +26,7 @@ const MAINTENANCE_INTERVAL: Duration = Duration::from_millis(500);
 /// frees the space of deleted messages.
 const DISK_LOOKS: u32 = 6;
 
-/// Groups checked before yielding to other tasks.
+/// The number of groups that are checked before the task yields.
 const GROUPS_AT_ONCE: usize = 256;
 
 impl Groups {
@@ -43,7 +48,8 @@ impl Groups {
             }
             let look = updates.look(self);
             if self.deps.env.clock.stamp().is_none() {
-                // A group that is ahead can only keep its pace once the time is known.
+                // A group that is ahead can start its own clock only once the cluster's time is
+                // known.
                 updates.include_all();
             }
             self.handle_faults_of(&look.open).await?;
@@ -64,12 +70,12 @@ impl Groups {
         Ok(())
     }
 
-    /// Sets whether the disk is nearly full. The log then frees all the space that it can.
+    /// Sets whether the disk is nearly full. The WAL then frees all the space that it can.
     pub fn press(&self, pressed: bool) {
         self.pressed.store(pressed, Ordering::Relaxed);
     }
 
-    /// Whether the disk is nearly full. That begins before anything is throttled.
+    /// Whether the disk is nearly full. This state begins before any client is throttled.
     pub fn is_pressed(&self) -> bool {
         self.pressed.load(Ordering::Relaxed)
     }
@@ -79,7 +85,7 @@ impl Groups {
         self.limit_log_of(&self.list(), &self.pressed_groups()).await;
     }
 
-    /// The groups that keep more segments in use than the log should have.
+    /// The groups whose old entries keep the WAL above its budget of segments.
     fn pressed_groups(&self) -> BTreeSet<GroupId> {
         self.deps.wal.pressure().into_iter().collect()
     }
@@ -101,7 +107,7 @@ impl Groups {
         self.evict_quarantined_logs(pressed).await;
         let on_damage = BTreeSet::from_iter(wal.on_damage());
         for some in groups.chunks(GROUPS_AT_ONCE) {
-            // One may have been closed since it was listed.
+            // A replica may have been closed since it was listed.
             for group in some.iter().filter(|group| self.is_open(group)) {
                 let pressure = match group.id() {
                     id if pressed.contains(&id) => pressure,
@@ -115,8 +121,8 @@ impl Groups {
         }
     }
 
-    /// Evicts the logs of quarantined replicas: those that pin needed segments, or all of them
-    /// while the disk still has room.
+    /// Evicts the logs of quarantined replicas that pin needed segments. On a nearly full disk it
+    /// evicts all of them, while there is still space for their files.
     async fn evict_quarantined_logs(&self, pressed: &BTreeSet<GroupId>) {
         let wal = &self.deps.wal;
         let all = self.pressed.load(Ordering::Relaxed);
@@ -138,8 +144,8 @@ impl Groups {
         }
     }
 
-    /// Takes a measurement of what the open replicas use, and the node's limit, in bytes. Starts
-    /// checkpoints if payloads have to leave memory (`store/blobs/budget.rs`).
+    /// Records the memory that the open replicas use, and the node's limit. Starts checkpoints if
+    /// payloads have to leave memory (`store/blobs/budget.rs`).
     pub async fn relieve_memory(&self, used_bytes: u64, limit_bytes: u64) {
         let budget = self.deps.checkpointer.budget();
         budget.set(used_bytes, limit_bytes);
@@ -156,7 +162,8 @@ impl Groups {
     }
 }
 
-/// Reads the time of each group, so that followers also keep the pace of a group that is ahead.
+/// Reads each group's time, so that followers also track the clock of a group that is ahead
+/// (`group/clock_skew.rs`).
 async fn keep_pace(groups: &[Arc<Group>]) {
     for some in groups.chunks(GROUPS_AT_ONCE) {
         for group in some {

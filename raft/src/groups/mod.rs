@@ -1,4 +1,10 @@
-//! All replicas of a node, and the WAL and store that they share.
+//! All replicas of one node, and the WAL, store and links that they share.
+//!
+//! [`Groups`] is the node's entry point into this crate. It opens the data directory, and knows
+//! whether each replica is open (`lifecycle.rs`), parked while unused (`parked.rs`), or quarantined
+//! after a failure (`quarantined.rs`). A node may have thousands of replicas, so their periodic
+//! work runs in a few shared tasks: heartbeats and elections (`heartbeats.rs`), log compaction
+//! (`maintain.rs`), and finding and repairing damage (`scrub.rs`, `repair.rs`).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -64,20 +70,20 @@ pub use updates::{UpdateBatch, Updates};
 /// Why the data directory cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
-    /// The log.
+    /// The WAL cannot be opened or written.
     #[error(transparent)]
     Wal(#[from] WalError),
-    /// The log has lost both copies of what it said.
+    /// Both copies of some of the WAL's metadata are lost.
     #[error(
         "{0}. Put the log's files back if you have them. Otherwise start this node once with \
          --discard-damaged-log: it gives up the log from there on, or all of it, and asks the \
          other nodes for what it had"
     )]
     DamagedLog(WalError),
-    /// The checkpoints.
+    /// The checkpoint store cannot be opened or written.
     #[error(transparent)]
     Store(#[from] StoreError),
-    /// The quarantine directory.
+    /// The quarantine directory cannot be read or written.
     #[error("cannot use the quarantine directory: {0}")]
     Quarantine(#[from] std::io::Error),
 }
@@ -86,7 +92,6 @@ pub enum StartError {
 #[derive(Debug, thiserror::Error)]
 #[error("the replica of {group} has failed: {reason}")]
 pub struct GroupFault {
-    /// Its group.
     pub group: GroupId,
     /// A description of the failure.
     pub reason: String,
@@ -100,10 +105,10 @@ pub struct GroupFault {
 pub struct GroupsOptions {
     /// Raft's timeouts.
     pub timing: Timing,
-    /// A group whose log has grown by this since its last checkpoint gets a new one, so that a
-    /// restart replays a bounded log and a checkpoint is a bounded write.
+    /// A group writes a checkpoint once its log has grown by this many bytes since the last one.
+    /// That bounds both the replay after a restart and the size of a checkpoint.
     pub checkpoint_bytes: u64,
-    /// The log's sizes.
+    /// The sizes of the WAL's segments and caches.
     pub wal: WalOptions,
     /// The settings for payload files.
     pub blobs: BlobOptions,
@@ -118,10 +123,11 @@ pub struct Groups {
     open: RwLock<BTreeMap<GroupId, Arc<Group>>>,
     parked: Parked,
     quarantined: Quarantined,
-    /// What the replicas lack that are quarantined for damage, and when each is tried again.
+    /// For each replica that is quarantined for damage: what it lacks, and the time of the next
+    /// repair.
     damage: RwLock<BTreeMap<GroupId, (Damage, tokio::time::Instant)>>,
     repairs: RepairCounters,
-    /// Logs of quarantined replicas that are in files.
+    /// The logs of quarantined replicas that were moved from the WAL to files.
     evicted_logs: EvictedLogs,
     /// Whether the disk is nearly full.
     pressed: AtomicBool,
@@ -155,7 +161,8 @@ impl Groups {
         let store = BlobStore::open(open_store()?, disk, &directory, blobs)?;
         let store = store.with_log(wal.clone(), &data_dir.join("segments"))?;
         let evicted = evicted_logs.groups();
-        // A log is purged only behind a checkpoint.
+        // A purged log proves that the group had a checkpoint, so its payload files are not
+        // leftovers.
         store.remove_leftovers(|id| {
             let is_purged = wal.find(id).is_some_and(|log| log.purged().is_some());
             is_purged || wal.is_in_doubt() || evicted.contains(&id)
@@ -210,17 +217,17 @@ impl Groups {
         self.ended.load(Ordering::Acquire)
     }
 
-    /// Lets the replicas read tiered blocks. Only the first call counts.
+    /// Sets the reader for tiered blocks. Only the first call has an effect.
     pub fn set_bucket(&self, bucket: Box<dyn crate::group::Bucket>) {
         self.deps.bucket.get_or_init(|| bucket);
     }
 
-    /// The result of [`Groups::set_bucket`].
+    /// The reader for tiered blocks, once it is set.
     pub fn bucket(&self) -> Option<&dyn crate::group::Bucket> {
         self.deps.bucket.get().map(Box::as_ref)
     }
 
-    /// This node.
+    /// This node's id.
     pub fn me(&self) -> NodeId {
         self.deps.peers.me()
     }
@@ -246,8 +253,8 @@ impl Groups {
         self.open.read().range(ids).map(|(id, _)| *id).collect()
     }
 
-    /// Groups with anything in this node's log or among its checkpoints, open or not. A removal
-    /// that was cut short leaves one without the other.
+    /// Lists the groups that have a log or a checkpoint on this node, open or not. An interrupted
+    /// removal may leave one without the other.
     ///
     /// # Errors
     /// If the store fails.
@@ -259,7 +266,7 @@ impl Groups {
         Ok(groups)
     }
 
-    /// The node's log, for its figures and its faults.
+    /// The node's WAL, for its metrics and its errors.
     pub fn wal(&self) -> &Wal {
         &self.deps.wal
     }
@@ -269,7 +276,7 @@ impl Groups {
         &self.deps.shortages
     }
 
-    /// Metrics of its checkpoints.
+    /// Metrics of all replicas' checkpoints.
     pub fn checkpoints(&self) -> CheckpointStats {
         self.deps.checkpointer.stats()
     }
@@ -284,7 +291,7 @@ impl Groups {
         self.deps.throttle.passed()
     }
 
-    /// The bytes that replicas here lack, and that the disk has no room for.
+    /// The bytes of snapshots that replicas here need, but that do not fit on the disk.
     pub fn snapshot_bytes_without_room(&self) -> u64 {
         self.deps.fetches.room.waiting_bytes()
     }
@@ -306,7 +313,7 @@ impl Groups {
         all
     }
 
-    /// Metrics of its proposals.
+    /// Metrics of all replicas' proposals.
     pub fn proposals(&self) -> Proposals {
         self.deps.in_flight.proposals()
     }
@@ -347,7 +354,7 @@ impl Groups {
         self.damage.read().get(&id).map(|(damage, _)| damage.clone())
     }
 
-    /// What a closed replica has lost. It asks no other replica.
+    /// Lists what a closed replica has lost. It queries no other replica.
     ///
     /// # Errors
     /// If the store fails.

@@ -1,14 +1,46 @@
-//! Parked groups are unused, and closed on all their nodes.
+//! Parked groups: unused groups whose replicas are closed on all nodes, until their next use.
 //!
-//! A parked replica has no task, timer or state in memory. Its checkpoint covers its whole log, and
-//! the log marks it as parked (`group/park.rs`), so it stays parked across restarts. A new group
-//! starts parked, and has nothing on disk until its first use.
+//! # The problem
 //!
-//! A parked queue may still hold messages, such as dead letters. A summary stays in memory
-//! ([`ParkedMessages`]), and [`Groups::overdue`] reports when one expires or becomes visible.
+//! A cluster may have many thousands of queues, most of them idle. An open replica takes at least
+//! 160 KiB of memory even if it is empty, and up to 1.5 MiB more after some use. So an idle group
+//! is *parked*: each replica writes a checkpoint and closes. It then has no task, timer or state
+//! machine in memory, and the group has no leader. Nothing is lost, because to Raft this is only a
+//! restart. The price is that the next command waits for a load and an election.
 //!
-//! [`Groups::wake`] reopens a replica, and so does a frame from another replica. One task of the
-//! node opens and closes all replicas, following each [`ReplicaRequest`].
+//! # What remains of a parked replica
+//!
+//! ```text
+//!   OPEN  --- unused for 30 s, and all members agree (parking.rs) --->  PARKED
+//!         <-- a command, a peer's message, or a message that is due ---
+//!
+//!   on disk     checkpoint      the whole state
+//!               log             the vote, and a purge mark that says "parked"
+//!   in memory   ParkedReplica   the last entry, and a summary of the messages
+//! ```
+//!
+//! The purge mark (`group/park.rs`) keeps the replica parked across restarts. A new group starts
+//! parked, and has nothing on disk until its first use.
+//!
+//! A parked queue may still hold messages, such as dead letters. Their summary ([`ParkedMessages`])
+//! answers queries for counts without opening the group. It also says when a message expires or
+//! becomes visible, and [`Groups::overdue`] lists the groups that must be opened for that.
+//!
+//! One task of the node opens and closes all replicas, so that these steps never overlap. This file
+//! sends it a [`ReplicaRequest`] for each.
+//!
+//! # An example
+//!
+//! A queue has replicas on nodes 1, 2 and 3. It holds two messages, and its log ends at index 57.
+//!
+//! 1. No client has used it for 30 seconds (`--park-after-seconds`). Its leader, node 1, checks
+//!    that all three replicas have applied and checkpointed entry 57.
+//! 2. Nodes 2 and 3 close their replicas, and then node 1. Each purges its log up to entry 57, and
+//!    keeps a summary that counts two messages.
+//! 3. An hour later, a send is routed to node 2. [`Groups::wake`] has the replica loaded
+//!    from its checkpoint, and node 2 campaigns.
+//! 4. Its vote requests wake the replicas on nodes 1 and 3 (`closed_replica.rs`). Node 2 wins, and
+//!    starts its term with entry 58. The send becomes entry 59.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Bound, RangeInclusive};
@@ -34,11 +66,10 @@ pub enum ReplicaRequest {
     Wake(GroupId),
     /// Park a group that is idle on all its nodes.
     Park {
-        /// The group.
         id: GroupId,
-        /// The end of its log when it was found idle.
+        /// The end of the group's log when it was found idle.
         last: LastEntry,
-        /// Receives whether it was parked.
+        /// Receives whether the replica was parked.
         done: oneshot::Sender<bool>,
     },
 }
@@ -65,7 +96,8 @@ impl Groups {
         places.of_groups.range(ids).map(|(id, _)| *id).collect()
     }
 
-    /// The next `count` parked groups after `after`, by their ids, with their messages.
+    /// Returns the next `count` parked groups with ids above `after`, each with its summary of
+    /// messages.
     pub fn parked_after(&self, after: GroupId, count: usize) -> Vec<(GroupId, ParkedMessages)> {
         let now = self.deps.env.clock.now();
         let places = self.parked.places.read();
@@ -73,7 +105,8 @@ impl Groups {
         page.map(|(id, place)| (*id, place.messages.at(now))).collect()
     }
 
-    /// The messages of a parked group, as far as this node knows. None if it is not parked here.
+    /// Returns the summary of a group's messages as of now, or `None` if the group is not parked
+    /// here.
     pub fn parked_messages(&self, id: GroupId) -> Option<ParkedMessages> {
         let now = self.deps.env.clock.now();
         self.parked.place(id).map(|place| place.messages.at(now))
@@ -87,8 +120,8 @@ impl Groups {
         mark.map(|(_, mark)| decode_locks(mark)).unwrap_or_default()
     }
 
-    /// Whether a delay or a visibility timeout of a parked group has ended. None if it has one and
-    /// this node does not know the time yet.
+    /// Whether a delay or a visibility timeout of a parked group has ended. Returns `None` if the
+    /// group has such a timer, but this node does not know the time yet.
     pub fn has_due(&self, id: GroupId) -> Option<bool> {
         match self.parked_messages(id).and_then(|messages| messages.due()) {
             Some(due) => Some(due <= self.deps.env.clock.stamp()?),
@@ -96,20 +129,21 @@ impl Groups {
         }
     }
 
-    /// Parked groups with messages that are too old or due at `now`, and since when they are to be
-    /// opened for that.
+    /// Lists the parked groups that have an expired or due message at `now`, each with the time
+    /// since which it should be open.
     pub fn overdue(&self, now: Millis) -> Vec<(Millis, GroupId)> {
         let places = self.parked.places.read();
         let overdue = places.to_open.iter().take_while(|(since, _)| *since <= now);
         overdue.copied().collect()
     }
 
-    /// The last entry of a parked group; none if it was never used.
+    /// Returns the last entry of a parked group, or `None` if it is not parked or was never used.
     pub fn last_parked(&self, id: GroupId) -> Option<LastEntry> {
         self.parked.place(id)?.last
     }
 
-    /// The same, but zero if it was never used, and none if it is not parked.
+    /// Like `last_parked`, but returns index and term 0 for a group that was never used. Returns
+    /// `None` until the replica is completely parked.
     pub fn parked_at(&self, id: GroupId) -> Option<LastEntry> {
         let place = self.parked.place(id).filter(|_| self.get(id).is_none())?;
         let last = place.last.unwrap_or(LastEntry { index: 0, term: 0 });
@@ -140,12 +174,12 @@ impl Groups {
         Some((place.last.map_or(0, |last| last.index), was_read))
     }
 
-    /// Notes that a group was never used: it has no replica yet, and needs none.
+    /// Registers a group that was never used as parked. It needs no files until its first use.
     pub fn park_unused(&self, id: GroupId) {
         self.parked.insert(id, Duration::ZERO, None, ParkedMessages::default());
     }
 
-    /// Notes which of the closed groups were parked before this node was restarted.
+    /// Registers the replicas whose logs say that they were parked before this node restarted.
     pub fn park_again(&self) {
         let now = self.deps.env.uptime.uptime();
         for id in self.deps.wal.groups() {
@@ -160,20 +194,21 @@ impl Groups {
         }
     }
 
-    /// Forgets a parked group: it was deleted, has moved away, or is opened another way.
+    /// Removes a group from the parked ones, because it was deleted, has moved away, or is opened
+    /// another way.
     pub fn unpark(&self, id: GroupId) {
         self.parked.remove(id);
     }
 
-    /// The replica of a group. A parked one is opened first. None if this node has none that can be
-    /// opened now.
+    /// Returns a group's replica, and first opens it if it is parked. Returns `None` if this node
+    /// has no replica that can be opened now.
     pub async fn wake(&self, id: GroupId) -> Option<Arc<Group>> {
         loop {
             if let Some(group) = self.get(id) {
                 return Some(group);
             }
             if !self.parked.left(id, || self.open_soon(id)).await {
-                // It may have been opened in between.
+                // The replica may have been opened since the lookup above.
                 return self.get(id);
             }
         }
@@ -212,11 +247,12 @@ impl Groups {
         if group.at_rest() != Some(last) {
             return Ok(false);
         }
-        // If an entry is applied now, the group is not parked below.
+        // If an entry is applied from here on, `Group::park` notices and returns false.
         let Some(messages) = group.messages_to_park() else {
             return Ok(false);
         };
-        // Added before it leaves the open groups, so that a lookup always finds it.
+        // The replica is added here before it leaves the open ones, so that a lookup always finds
+        // it.
         let now = self.deps.env.uptime.uptime();
         self.parked.insert(id, now, Some(last), messages);
         self.open.write().remove(&id);
@@ -244,12 +280,14 @@ pub(super) struct Places {
     pub(super) to_open: BTreeSet<(Millis, GroupId)>,
 }
 
+/// All that stays in memory of one parked replica.
 pub(super) struct Place {
     /// When the replica was closed, by uptime.
     since: Duration,
-    /// The last entry of its log; none if the group was never used.
+    /// The last entry of the log, or `None` if the group was never used.
     pub(super) last: Option<LastEntry>,
     pub(super) messages: ParkedMessages,
+    /// Whether a request to open the replica was sent, so that only one is.
     pub(super) is_wanted: AtomicBool,
     was_read: AtomicBool,
     /// Notified when the group is opened or removed.
@@ -282,7 +320,7 @@ impl Parked {
         self.places.write().insert(id, place);
     }
 
-    /// Called when the node stops.
+    /// Removes all entries and wakes their waiters, when the node stops.
     pub(super) fn clear(&self) {
         let places = std::mem::take(&mut *self.places.write());
         for place in places.of_groups.values() {
@@ -290,7 +328,7 @@ impl Parked {
         }
     }
 
-    /// The group is open, or has no replica here any more.
+    /// Removes an entry and wakes its waiters, once the replica is open or deleted.
     pub(super) fn remove(&self, id: GroupId) {
         let place = self.places.write().remove(id);
         if let Some(place) = place {
@@ -302,15 +340,15 @@ impl Parked {
         self.places.read().of_groups.get(&id).cloned()
     }
 
-    /// Waits until the replica is no longer parked; false if it was not parked. Calls `then` once
-    /// it is listening.
+    /// Waits until the replica is no longer parked, and returns false if it was not parked. Calls
+    /// `then` once the wait is registered, so that no notification is missed.
     pub(super) async fn left(&self, id: GroupId, then: impl FnOnce()) -> bool {
         let Some(place) = self.place(id) else {
             return false;
         };
         let mut left = std::pin::pin!(place.left.notified());
         left.as_mut().enable();
-        // It may have been opened and parked again before this began to listen.
+        // The replica may have been opened and parked again before the wait was registered.
         if self.place(id).is_some_and(|now| Arc::ptr_eq(&now, &place)) {
             then();
             left.await;

@@ -1,8 +1,15 @@
-//! Parks an unused group: its leader checks that the others have everything, and then all close
-//! their replicas.
+//! The protocol by which a leader parks its unused group on all members.
+//!
+//! A *parked* group has closed its replicas to free their memory, until a command or a message
+//! wakes it (`parked.rs` explains this). All replicas should close together, because an open one
+//! would campaign and wake the others. So the leader uses two rounds:
+//!
+//! 1. It asks each member whether it has applied and checkpointed the last entry. A member that
+//!    lacks only the checkpoint starts one, and agrees in a later attempt.
+//! 2. If all agree, it stops its heartbeats, tells the members to close, and closes last.
 //!
 //! Closing is always safe, because Raft sees only a restart. A replica that misses the request
-//! stays open and later starts an election. That wakes the others, and the group is parked again
+//! stays open, and later starts an election. That wakes the others, and the group is parked again
 //! later.
 
 use std::sync::Arc;
@@ -15,15 +22,15 @@ use crate::group::{Group, LastEntry};
 use crate::peers::pb::{self, frame::Body};
 use crate::types::{GroupId, NodeId};
 
-/// How long another node may take to answer.
+/// The timeout for a member's answer.
 const ANSWER_MAX: Duration = Duration::from_secs(2);
-/// Parking purges the log, so a replica that was left behind needs a snapshot. A larger group stays
-/// open: its log is usually much cheaper to send.
+/// Parking purges the log, so an absent replica that lacks entries will need a snapshot. A group
+/// above this size stays open instead, because its log is usually much cheaper to send.
 const LEFT_BEHIND_BYTES_MAX: u64 = 8 << 20;
 
 impl Groups {
-    /// Parks a group that this node leads on all its nodes, if nothing is left to do there. Says
-    /// whether it did. If only checkpoints are missing, they are written, and a later call parks
+    /// Parks a group that this node leads on all its nodes, if no replica has pending work. Returns
+    /// whether it did. If only checkpoints are missing, they are started, and a later call parks
     /// the group.
     pub async fn park(&self, group: &Arc<Group>) -> bool {
         let Some(members) = group.settled_members() else {
@@ -38,7 +45,7 @@ impl Groups {
             return false;
         }
         let leads = group.leads_with_lease();
-        // A heartbeat would wake those that are parked already.
+        // A heartbeat would wake the replicas that are parked already.
         group.set_heartbeats(false);
         let is_used = !leads || group.at_rest() != Some(last);
         if !is_used {
@@ -47,12 +54,12 @@ impl Groups {
                 return true;
             }
         }
-        // A client has started to use it.
+        // The group was used meanwhile, or this node has lost its lease.
         group.set_heartbeats(true);
         false
     }
 
-    /// Whether the other members have nothing left to do. A minority may be away.
+    /// Whether all reachable members are ready to park at `last`. A minority may be unreachable.
     async fn all_agree(&self, group: &Group, last: LastEntry, others: &[NodeId]) -> bool {
         let is_there = |node: &&NodeId| self.deps.peers.is_connected(**node);
         let (there, away): (Vec<&NodeId>, Vec<&NodeId>) = others.iter().partition(is_there);

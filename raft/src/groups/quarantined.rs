@@ -1,4 +1,9 @@
-//! Moves replicas into quarantine and out of it.
+//! Moves this node's replicas into quarantine and out of it.
+//!
+//! A quarantined replica has failed and stays closed, with its data kept, while the node serves its
+//! other groups. `crate::quarantine` defines the causes and the files. This file finds the faults
+//! of open replicas, and decides whether a fault stops one replica or the whole node. It also
+//! handles an operator's retry.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -37,7 +42,8 @@ impl Quarantined {
         self.known.read().get(&group).cloned()
     }
 
-    /// Takes effect even if the write fails. The next start then finds the fault again.
+    /// Records a quarantine. It takes effect even if its file cannot be written, and the next start
+    /// then finds the fault again.
     fn add(&self, quarantine: Quarantine) {
         if let Err(error) = self.ledger.write(&quarantine) {
             tracing::error!(group = %quarantine.group, %error, "cannot write a quarantine file");
@@ -45,7 +51,7 @@ impl Quarantined {
         self.known.write().insert(quarantine.group, quarantine);
     }
 
-    /// Adds a remark to why a replica is out of service.
+    /// Appends a remark to the reason of a quarantine.
     pub(super) fn note(&self, group: GroupId, remark: &str) {
         if let Some(mut quarantine) = self.get(group) {
             quarantine.broken.reason = format!("{}; {remark}", quarantine.broken.reason);
@@ -60,7 +66,7 @@ impl Quarantined {
     }
 }
 
-/// If this fails, the group is closed again at the next start.
+/// Removes a quarantine's file. If that fails, the replica is quarantined again at the next start.
 fn remove(ledger: &Ledger, group: GroupId) {
     if let Err(error) = ledger.remove(group) {
         tracing::error!(%group, %error, "cannot remove the file of an ended quarantine");
@@ -104,7 +110,7 @@ impl Groups {
         self.quarantined.retries.subscribe()
     }
 
-    /// Notes that a replica is out of service.
+    /// Records and logs a new quarantine. The caller closes the replica.
     pub(super) fn quarantine(&self, group: GroupId, broken: Broken) -> Quarantine {
         let quarantine = Quarantine {
             group,
@@ -146,7 +152,7 @@ impl Groups {
         for (id, fault) in faults {
             let Fault::Broken(broken) = fault else { continue };
             let (reason, cause) = (broken.reason.clone(), broken.cause);
-            // Recorded before it closes, so it is always either open or quarantined.
+            // The quarantine comes first, so that the replica is always either open or quarantined.
             self.quarantine(id, broken);
             self.close(id).await;
             if id == GroupId::CATALOG {

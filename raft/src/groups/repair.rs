@@ -1,7 +1,10 @@
-//! Repairs the damage that reads report in payload files, one location at a time.
+//! The task that repairs damaged payload files of running replicas, one location at a time.
 //!
-//! A payload comes from another replica. A list comes from its second copy: it is local to this
-//! replica, and names messages that the others may have dropped.
+//! A read that fails its checksum reports the location, and waits. This task gets a good copy, and
+//! writes it as a *patch*: a small file that is read in place of the damaged bytes. A payload's
+//! copy comes from another replica. A chunk's list of payloads comes from its second local copy,
+//! because no peer has the same list. If patches cannot help, the replica closes and is repaired
+//! when it reopens.
 
 use std::error::Error;
 use std::io;
@@ -22,7 +25,7 @@ use crate::store::{Diagnosis, Location, RepairState};
 
 /// The pause before failed repairs are retried.
 const RETRY_PAUSE: Duration = Duration::from_secs(5);
-/// The time between the turns of replicas that want to close.
+/// Replicas that want to close wait for a multiple of this, by the order of their nodes.
 const TURN_PAUSE: Duration = Duration::from_millis(200);
 const NOT_OPEN: &str = "the replica cannot be opened";
 
@@ -34,11 +37,11 @@ pub struct RepairStats {
     /// Payloads, lists and file headers that were written again, and log segments that were
     /// retired.
     pub repaired: u64,
-    /// Those whose repair has failed so far.
+    /// The damaged locations whose repair has failed so far.
     pub unrepaired: usize,
     /// The bytes of payloads that the scrubber has read.
     pub scrubbed_bytes: u64,
-    /// The passes that it has finished.
+    /// The passes that the scrubber has finished.
     pub scrub_passes: u64,
 }
 
@@ -47,7 +50,7 @@ pub(super) struct RepairCounters {
     repaired: AtomicU64,
     pub(super) scrubbed_bytes: AtomicU64,
     pub(super) scrub_passes: AtomicU64,
-    /// Has the scrubber read the log now.
+    /// Makes the scrubber read the WAL now.
     pub(super) log_suspect: Notify,
 }
 
@@ -101,7 +104,7 @@ impl Groups {
             Diagnosis::Metadata(bytes) => (bytes.into(), None),
             Diagnosis::Payload(number, stored) => {
                 let group = self.wake(id).await.ok_or(NOT_OPEN)?;
-                // A group that parked between retries would hold an election for each.
+                // If the group were parked between retries, each retry would cause an election.
                 group.note_use();
                 if group.payload(number)?.is_none() {
                     return Ok(RepairState::Obsolete);
@@ -128,7 +131,7 @@ impl Groups {
         tracing::warn!(group = %id, file, at, number, "repaired a damaged payload file");
         self.repairs.repaired.fetch_add(1, Ordering::Relaxed);
         if at >= Stored::RECIPE.into() {
-            // Its segment may still be in the log.
+            // These bytes are in a WAL segment, which the log may still use.
             self.repairs.log_suspect.notify_one();
         }
         Ok(RepairState::Readable)
@@ -136,7 +139,7 @@ impl Groups {
 
     pub(super) async fn diagnose(&self, location: Location) -> Attempt<Diagnosis> {
         let (id, store) = (location.group, &self.deps.checkpointer);
-        // Such a replica is repaired when it opens.
+        // A quarantined replica is repaired when it opens.
         if self.quarantine_of(id).is_some() {
             return Ok(Diagnosis::Obsolete);
         }
@@ -154,7 +157,7 @@ impl Groups {
     }
 }
 
-/// The first copy of a payload that matches the damaged one.
+/// Returns the first member's copy of a payload that matches what is known of the damaged one.
 async fn good_copy(group: &Group, number: u64, damaged: &Stored) -> Attempt<Bytes> {
     let mut copies = group.copies(number + u64::from(planted(Bug::RepairMisplaced)));
     let (mut reasons, mut is_final) = (Vec::new(), true);
@@ -171,11 +174,11 @@ async fn good_copy(group: &Group, number: u64, damaged: &Stored) -> Attempt<Byte
     Err(format!("no good copy of payload {number} ({})", reasons.join("; ")).into())
 }
 
-/// Finds out whether a replica that patches cannot repair may close, and then calls `close`. All
-/// other voters must be in service, and one must have the last of the affected payloads.
+/// Calls `close` on a replica that patches cannot repair, if its group can spare it. All other
+/// voters must be in service, and one must have the last of the affected payloads.
 ///
-/// A replica is out of service for the others while it asks. So of two that ask at the same time,
-/// at most one closes. They ask at different times.
+/// While a replica checks this, it reports itself as out of service. So if two check at the same
+/// time, at most one closes. Their checks are staggered, so that one can succeed.
 async fn replace(
     deps: &GroupDeps,
     group: &Group,

@@ -1,8 +1,9 @@
-//! Writes a closed replica from a backup.
+//! Creates this node's replica of a group from the snapshot chunks of a backup.
 //!
 //! All members get the same checkpoint, and the same first entry of a new epoch. That entry names
-//! the new members, and makes the machine skip its numbers (`group/epoch.rs`). The vote is written
-//! last, so a replica without it is incomplete and is written again.
+//! the new members. It also raises the machine's counters, so that numbers issued after the backup
+//! are not reused (`group/epoch.rs`). The vote is written last, so a replica without it is
+//! incomplete and is restored again.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -24,8 +25,9 @@ impl Groups {
         Ok(had.is_some_and(|had| had.has_begun(record.epoch)))
     }
 
-    /// Stages the next chunk. The first discards all that the node has of the group. The one with a
-    /// header completes the replica; an empty header stands for a group that was never used.
+    /// Stages the next chunk of a backup. The first chunk discards all of the group's data on this
+    /// node. The chunk with a header completes the replica, and an empty header stands for a group
+    /// that was never used.
     ///
     /// # Errors
     /// If the disk is full or fails, or the rows are not a valid state.

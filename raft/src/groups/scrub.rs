@@ -1,8 +1,9 @@
-//! The scrubber reads the log, the checkpoints and all live payloads, so that damage is repaired
-//! while good copies remain.
+//! The scrubber slowly reads the WAL, the checkpoints and all live payloads, to find damage while
+//! good copies remain.
 //!
-//! It reads by checkpoints, not by machines, so parked groups stay closed. It repairs no payload
-//! itself: its failed reads report damage as all reads do (`repair.rs`).
+//! Data that no client reads could otherwise rot on every replica unnoticed. The scrubber finds the
+//! payloads through the checkpoints, not the machines, so parked groups stay closed. It repairs no
+//! payload itself: its failed reads report the damage as all reads do (`repair.rs`).
 
 use std::collections::BTreeSet;
 use std::io;
@@ -23,7 +24,8 @@ use crate::wal::ScrubPosition;
 
 /// The approximate size of one read.
 const READ_BYTES: u64 = 1 << 20;
-/// Looking up a group or a chunk counts as this much, which bounds the calls to the disk.
+/// A lookup of a group or a chunk counts as this many bytes, so the rate limit also bounds the
+/// calls to the disk.
 const LOOKUP_BYTES: usize = 32 << 10;
 /// The position is saved between files, at most this often.
 const SAVE_INTERVAL: Duration = Duration::from_secs(10);
@@ -33,7 +35,7 @@ const CLOCK_PAUSE: Duration = Duration::from_secs(1);
 /// The pace of the scrubber.
 #[derive(Clone, Copy, Debug)]
 pub struct ScrubOptions {
-    /// The limit on its reads; 0 turns it off.
+    /// The rate limit on the scrubber's reads. 0 turns the scrubber off.
     pub bytes_per_second: u64,
     /// The pause between two passes.
     pub pause: Duration,
@@ -42,14 +44,15 @@ pub struct ScrubOptions {
 impl Default for ScrubOptions {
     fn default() -> ScrubOptions {
         ScrubOptions {
-            // A terabyte in 33 hours.
+            // At this rate, a terabyte takes 33 hours.
             bytes_per_second: 8 << 20,
             pause: Duration::from_secs(24 * 3_600),
         }
     }
 }
 
-/// Where a restarted node continues. Its file is not synced: losing it only repeats work.
+/// The point at which a restarted node resumes scrubbing. Its file is not synced, because losing it
+/// only repeats work.
 #[derive(Clone, Copy, Default)]
 struct Position {
     group: u64,
@@ -86,7 +89,7 @@ impl Groups {
         }
     }
 
-    /// Waits, and reads the log whenever a repair suspects it.
+    /// Waits for `pause`, but scrubs the WAL whenever a repair suggests that it is damaged.
     async fn pause_scrubber(&self, pause: Duration, throttle: &Throttle) {
         let mut over = std::pin::pin!(tokio::time::sleep(pause));
         loop {
@@ -99,7 +102,7 @@ impl Groups {
         }
     }
 
-    /// The log retires the segments in which this finds damage.
+    /// Reads the whole WAL, which retires any segment in which the read finds damage.
     async fn scrub_log(&self, throttle: &Throttle) {
         let mut position = ScrubPosition::default();
         loop {
@@ -113,8 +116,8 @@ impl Groups {
         }
     }
 
-    /// An open replica replaces a damaged checkpoint from its memory, and a parked one when it
-    /// opens.
+    /// Verifies a group's checkpoint. An open replica replaces a damaged one from its memory. A
+    /// parked replica is woken, and replaces it while it opens.
     async fn scrub_checkpoint(&self, id: GroupId, throttle: &Throttle) -> Result<(), StoreError> {
         let store = &self.deps.checkpointer;
         let reason = match store.run(id, move |store| Ok(store.verify(id))).await? {
@@ -188,7 +191,8 @@ impl Groups {
         io.run(move || contents.uncache()).await
     }
 
-    /// Waits for each repair, but ignores its outcome: failed ones are logged and retried.
+    /// Reads one chunk's list and payloads. It waits for each repair but ignores the outcome,
+    /// because the repair task logs and retries failures.
     async fn scrub_chunk(
         &self,
         contents: Arc<FileContents>,
@@ -224,7 +228,7 @@ impl Groups {
 }
 
 impl Position {
-    /// Its three numbers and their CRC-32C, little-endian.
+    /// Encodes the three numbers and their CRC-32C, little-endian.
     fn encode(self) -> Vec<u8> {
         let mut bytes = [self.group, self.file, self.ended_ms].map(u64::to_le_bytes).concat();
         bytes.extend(crc32c::crc32c(&bytes).to_le_bytes());

@@ -1,4 +1,9 @@
-//! Tells a worker which replicas changed since its last pass, so that quiet ones cost it nothing.
+//! Tells a periodic worker which replicas have changed since its last pass.
+//!
+//! A node may have thousands of quiet replicas, and visiting each on every tick would waste CPU.
+//! Each worker has its own [`UpdateTracker`], which collects the flags that replicas raise
+//! (`group/updated.rs`). Every 30 seconds it returns all open replicas, for work that becomes due
+//! without a change.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -10,7 +15,8 @@ use super::listener::ALL_INTERVAL;
 use crate::group::{Group, Unseen};
 use crate::types::GroupId;
 
-/// One worker's view of updates. It is for workers with a tick; a [`super::Listener`] wakes others.
+/// One worker's pending updates. It suits a worker with a timer, while a [`super::GroupListener`]
+/// wakes a worker that sleeps.
 pub struct Updates {
     unseen: Arc<Unseen>,
     next_all: Instant,
@@ -19,14 +25,14 @@ pub struct Updates {
 /// The updates between two passes, in group order.
 #[derive(Default)]
 pub struct UpdateBatch {
-    /// Open replicas that were updated or included. Others may be among them.
+    /// The open replicas that were updated or included. Unchanged ones may be among them.
     pub open: Vec<Arc<Group>>,
     /// Updated or included groups whose replica is closed, parked or quarantined.
     pub closed: Vec<GroupId>,
 }
 
 impl Groups {
-    /// Follows the updates of replicas from now on.
+    /// Returns a tracker for all updates from now on.
     pub fn updates(&self) -> Updates {
         Updates { unseen: self.deps.updated.subscribe(), next_all: Instant::now() }
     }
@@ -51,7 +57,8 @@ impl Updates {
             }
         }
         drop(open);
-        // Its first entry is applied, but the new leader is not named yet.
+        // A new leader's first entry may be applied before openraft names that leader. Such a
+        // replica is returned again in the next pass.
         let unsettled = look.open.iter().filter(|group| group.is_leader_now().is_none());
         unsettled.for_each(|group| self.include(group.id()));
         look

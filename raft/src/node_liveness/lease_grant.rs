@@ -1,4 +1,9 @@
-//! A replica's lease grant: it follows one leader and votes for no other node.
+//! A replica's lease grant: its promise to vote for no other node while it hears its leader's node.
+//!
+//! The leader of a quiet group relies on these grants instead of Raft heartbeats (`mod.rs`). A
+//! grant is valid until its liveness epoch ends, or the leader releases it. Granting and voting run
+//! concurrently, and must exclude each other. So a vote holds a [`BallotGuard`], and a grant is
+//! made only if no vote has begun since the leader's heartbeat arrived ([`VoteMark`]).
 
 use std::sync::Arc;
 
@@ -7,20 +12,20 @@ use parking_lot::Mutex;
 use super::NodeLiveness;
 use crate::types::NodeId;
 
-/// One replica's lease grant.
+/// The leader to which one replica has granted a lease, if any, and its votes in progress.
 #[derive(Default)]
 pub(crate) struct LeaseGrant(Mutex<State>);
 
 #[derive(Default)]
 struct State {
     to: Option<GrantedTo>,
-    /// Votes in progress.
+    /// The number of votes in progress.
     open: usize,
-    /// Votes ever begun.
+    /// The number of votes that were ever begun.
     begun: u64,
 }
 
-/// A leader, the term in which it leads, and the epoch in which its node is supported.
+/// A leader, the term in which it leads, and the liveness epoch in which the grant was made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct GrantedTo {
     pub(crate) leader: NodeId,
@@ -51,8 +56,9 @@ impl LeaseGrant {
         self.0.lock().open > 0
     }
 
-    /// Starts a vote. `None` if the grant forbids it. The successor chosen by the leader of the
-    /// term `given_up` is exempt.
+    /// Starts a vote, and ends the grant. Returns `None` if the grant is still valid.
+    /// `transferred_term` is a term whose leader has transferred its leadership, which voids the
+    /// grants up to that term.
     pub(crate) fn begin_ballot(
         self: &Arc<Self>,
         liveness: &NodeLiveness,
@@ -86,7 +92,8 @@ impl LeaseGrant {
         is_free
     }
 
-    /// Releases the grant, because its holder does not lead.
+    /// Releases a grant to `leader` for `term` or an earlier one, because that node no longer
+    /// leads.
     pub(crate) fn release(&self, leader: NodeId, term: u64) {
         let mut state = self.0.lock();
         state.to = state.to.filter(|to| to.leader != leader || to.term > term);

@@ -1,18 +1,20 @@
-//! One heartbeat between two nodes replaces those of all the groups that they share. CockroachDB
-//! calls this store liveness.
+//! One heartbeat between two nodes replaces the Raft heartbeats of all groups that they share.
+//! CockroachDB calls this store liveness.
 //!
-//! A leader with no news sends nothing, and its group runs no timer. Node heartbeats provide both
-//! guarantees:
+//! A node may lead thousands of idle groups, and a heartbeat for each would keep it busy. So a
+//! leader with nothing to replicate sends nothing, and its group runs no timer. Node heartbeats
+//! (`groups/heartbeats.rs`) do both jobs of Raft's heartbeats:
 //!
-//! - **Followers know that their leader is alive.** An up-to-date follower gives it a
+//! - **Followers know that their leader is alive.** An up-to-date follower gives its leader a
 //!   [`LeaseGrant`]. While it hears the leader's node, it neither campaigns nor votes for others.
-//!   The leader reports which groups it no longer leads.
+//!   The leader's node reports the groups that it no longer leads.
 //! - **Leaders keep their leases.** An answered heartbeat renews every lease that the answering
 //!   node has granted.
 //!
-//! A node supports another in **epochs**. An epoch ends after one lease of silence, and its grants
-//! end with it. The next heartbeat starts a new epoch, and the reply says so. So a leader never
-//! counts on a follower that was free to vote in between.
+//! A node *supports* another while it gets that node's heartbeats. An unbroken period of support is
+//! an **epoch**, which is unrelated to a group's epoch. It ends after one lease period of silence,
+//! and its grants end with it. The next heartbeat starts a new epoch, and the reply says so. So a
+//! leader never counts on a follower that was free to vote in between.
 //!
 //! A node that nothing depends on gets fewer heartbeats (`groups/audience.rs`). The omitted ones do
 //! not count as its silence, and they renew no lease.
@@ -39,7 +41,7 @@ pub(crate) struct NodeLiveness {
     random: Arc<dyn Random>,
     /// The time for which a heartbeat is valid.
     lease: Duration,
-    /// This run of the node. Never 0.
+    /// A random id of this process, so that peers notice a restart. It is never 0.
     run: u64,
     given: Mutex<BTreeMap<NodeId, Given>>,
     received: RwLock<BTreeMap<NodeId, Received>>,
@@ -49,18 +51,18 @@ pub(crate) struct NodeLiveness {
     grants: Mutex<BTreeMap<GroupId, Arc<LeaseGrant>>>,
 }
 
-/// Support for a node that leads.
+/// This node's support for a node whose heartbeats it gets.
 struct Given {
     run: u64,
     epoch: u64,
     heard: Duration,
-    /// The last granted group that was reported to the node; `None` to start over.
+    /// The last granted group that a reply has listed for the node. `None` restarts the rotation.
     named: Option<GroupId>,
     /// Whether the node has announced the end of this run.
     is_stopping: bool,
 }
 
-/// Support by a node that follows. It may be over.
+/// Another node's support for this one, as of its last reply. It may have ended since.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Received {
     /// The node's current epoch.
@@ -83,7 +85,7 @@ impl NodeLiveness {
         })
     }
 
-    /// This run of the node, for its heartbeats.
+    /// The id of this process, for its heartbeats.
     pub(crate) fn run(&self) -> u64 {
         self.run
     }
@@ -91,7 +93,8 @@ impl NodeLiveness {
     /// Records another node's heartbeat, and returns the epoch of this node's support for it.
     pub(crate) fn hear(&self, leader: NodeId, run: u64) -> u64 {
         let mut given = self.given.lock();
-        // Under the lock: a reader that saw the epoch end must not see it renewed.
+        // The time is read under the lock, so that a reader that saw the epoch end never sees it
+        // renewed.
         let heard = self.uptime.uptime();
         let last = given.get(&leader).filter(|last| last.run == run);
         let is_stopping = last.is_some_and(|last| last.is_stopping);
@@ -103,7 +106,7 @@ impl NodeLiveness {
         epoch
     }
 
-    /// Records that the run of a node that was heard last is about to end.
+    /// Records that a node's current process has announced its shutdown.
     pub(crate) fn note_stopping(&self, node: NodeId) {
         self.given.lock().entry(node).and_modify(|given| given.is_stopping = true);
     }
@@ -120,7 +123,8 @@ impl NodeLiveness {
         (now < given.heard + self.lease).then_some(given.epoch)
     }
 
-    /// A follower has answered a heartbeat, in an epoch.
+    /// Records that a follower's node has answered a heartbeat. A reply to an older heartbeat is
+    /// ignored.
     pub(crate) fn answered(&self, follower: NodeId, by: Received) {
         let mut received = self.received.write();
         let last = received.entry(follower).or_insert(by);
@@ -144,7 +148,8 @@ impl NodeLiveness {
         [self.epoch_for(node), received]
     }
 
-    /// Omits a heartbeat to a node, if it has answered the last one, which was sent at `sent`.
+    /// Whether a heartbeat to a node may be omitted, which requires an answer to the last one, sent
+    /// at `sent`. An omission is recorded.
     pub(crate) fn try_omit(&self, node: NodeId, sent: Duration) -> bool {
         let has_answered = self.received.read().get(&node).is_some_and(|by| by.sent >= sent);
         if has_answered {
@@ -159,7 +164,7 @@ impl NodeLiveness {
         self.uptime.uptime().saturating_sub(by.sent.max(omitted))
     }
 
-    /// The silence of each node that has ever answered.
+    /// Returns how long each node has been silent, of those that have ever answered.
     pub(crate) fn silences(&self) -> Vec<Duration> {
         let received = self.received.read();
         received.iter().map(|(node, by)| self.silence(*node, *by)).collect()
@@ -184,9 +189,11 @@ impl NodeLiveness {
         }
     }
 
-    /// The next groups granted to a node, with their terms, in rotation.
+    /// Returns the next `max` groups whose leases are granted to a node, with their terms.
+    /// Successive calls rotate through all of them.
     pub(crate) fn next_granted(&self, leader: NodeId, max: usize) -> Vec<(GroupId, u64)> {
-        // Lock order: a grant first, then the given support.
+        // A grant must be locked before `given`, so this lock is released before the grants are
+        // read.
         let last = self.given.lock().get(&leader).map(|given| given.named);
         let Some(last) = last else {
             return Vec::new();

@@ -1,4 +1,8 @@
-//! Epochs and grants, on a manual clock.
+//! Tests when liveness epochs and lease grants begin and end, on a clock that is moved by hand.
+//!
+//! A leader's reads are safe only if a follower never votes while its grant is valid, and if a
+//! grant never outlives its epoch. These tests check both at the exact millisecond. One more test
+//! runs threads against each other, to find a deadlock.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -24,7 +28,7 @@ const LEADER: NodeId = NodeId(1);
 const OTHER: NodeId = NodeId(2);
 const GROUP: GroupId = GroupId(7);
 
-/// With a lease of 600 ms.
+/// Creates the state of a node with a lease of 600 ms, and its clock.
 pub(crate) fn liveness() -> (Arc<NodeLiveness>, Arc<Held>) {
     let time = Arc::new(Held::default());
     let mut env = Env::real().unwrap();
@@ -54,7 +58,7 @@ fn an_epoch_lasts_as_long_as_the_node_is_heard() {
     assert_eq!(liveness.epoch_for(LEADER), None);
     let second = liveness.hear(LEADER, 5);
     assert_ne!(second, first);
-    // The node was restarted: it leads nothing any more.
+    // A new run id means a restart, which also starts a new epoch.
     assert_ne!(liveness.hear(LEADER, 6), second);
 }
 
@@ -70,7 +74,7 @@ fn a_pledge_rejects_votes_until_its_epoch_ends() {
     assert!(grant.begin_ballot(&liveness, None).is_none());
     time.pass(100);
     assert!(grant.begin_ballot(&liveness, None).is_some());
-    // It is heard again, in another epoch: the pledge is none any more.
+    // The leader's node is heard again, but in a new epoch, so the old grant stays void.
     liveness.hear(LEADER, 5);
     assert!(!grant.holds(&liveness));
 }
@@ -88,9 +92,9 @@ fn nothing_is_pledged_while_votes_are_given() {
     drop(ballot);
     assert!(!grant.make(mark, to), "a vote may have been given since the mark");
     assert!(grant.make(grant.mark().unwrap(), to));
-    // A leader before that one had chosen somebody.
+    // A transfer by the leader of an earlier term does not void the grant.
     assert!(grant.begin_ballot(&liveness, Some(2)).is_none());
-    // The leader itself chose the one who asks.
+    // A transfer by the grant's own leader does.
     assert!(grant.begin_ballot(&liveness, Some(3)).is_some());
     assert!(!grant.holds(&liveness));
 }

@@ -1,7 +1,8 @@
-//! Stores each quarantine in a file named after its group.
+//! Stores each quarantine in a file named after its group, so that it survives a restart.
 //!
-//! A file has a magic, a format version (4 bytes, little-endian), a CRC-32C (4) and one protobuf
-//! message, which may be encrypted. It is written under a temporary name, synced and renamed.
+//! Otherwise a restarted node would reopen the failed replica, and run into the same fault. A file
+//! has a magic, a format version (4 bytes, little-endian), a CRC-32C (4) and one protobuf message,
+//! which may be encrypted. It is written under a temporary name, synced and renamed.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -43,11 +44,11 @@ struct Record {
 }
 
 impl Ledger {
-    /// Makes the directory if need be, and reads what is in it. A file that cannot be read is a
-    /// quarantine, too: its group stays closed until an operator retries.
+    /// Creates the directory if needed, and reads its quarantines. An unreadable file also counts
+    /// as a quarantine, so its group stays closed until an operator retries.
     ///
     /// # Errors
-    /// If the directory cannot be made or listed.
+    /// If the directory cannot be created or listed.
     pub(crate) fn open(
         env: &Env,
         directory: &Path,
@@ -60,7 +61,7 @@ impl Ledger {
         };
         let mut known = BTreeMap::new();
         for path in ledger.disk.list(directory)? {
-            // Left over from an interrupted write.
+            // Other names are evicted logs, or leftovers of an interrupted write.
             let Some(group) = number(&path) else { continue };
             let quarantine = ledger.read(group, &path).unwrap_or_else(|error| Quarantine {
                 group,

@@ -1,18 +1,20 @@
 //! Quarantine takes one failed replica out of service, while its node keeps running.
 //!
 //! A panic in a machine, an undecodable entry, or an unreadable checkpoint or payload affects one
-//! group. Its replica closes, and its data is kept. Its log may be evicted to a file, or discarded
-//! on a full disk if a majority has it (`groups/discard_log.rs`). A failure of the WAL or the whole
-//! store still stops the node.
+//! group. Stopping the node for that would take down all other groups, and a bad entry would stop
+//! every node that applies it. So only the replica closes, and its data is kept. Its log may be
+//! evicted to a file, or discarded on a full disk if a majority has it (`groups/discard_log.rs`). A
+//! failure of the WAL or the whole store still stops the node.
 //!
-//! Each quarantine is a file in the data directory (`Ledger`), so a restart does not reopen the
+//! Each quarantine is a file in the data directory (`ledger.rs`), so a restart does not reopen the
 //! replica.
 //!
-//! The [`Cause`] decides how it ends:
-//! - [`Cause::Entry`]: an operator retries, for example after an upgrade.
-//! - [`Cause::Files`]: the node fetches a snapshot from another replica by itself.
-//! - [`Cause::Damage`]: the node fetches what the replica lacks by itself, and keeps the rest.
-//! - [`Cause::Level`]: the next start retries, because it may run a newer version.
+//! The [`QuarantineCause`] decides how it ends:
+//! - [`QuarantineCause::Entry`]: an operator retries, for example after an upgrade.
+//! - [`QuarantineCause::Files`]: the node fetches a snapshot from another replica by itself.
+//! - [`QuarantineCause::Damage`]: the node fetches what the replica lacks by itself, and keeps the
+//!   rest.
+//! - [`QuarantineCause::Level`]: the next start retries, because it may run a newer version.
 
 use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -23,24 +25,25 @@ mod ledger;
 
 pub(crate) use ledger::Ledger;
 
-/// Stands for a panic's message that was formatted at run time.
+/// The text that replaces a panic message that was formatted at run time.
 const WITHHELD: &str = "the node's log has the message";
 
 /// The cause of a quarantine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cause {
-    /// A log entry, or the state that entries made: a machine panicked or refused to read it.
+    /// A machine panicked, or a log entry or a state could not be decoded.
     Entry,
-    /// Files of its checkpoint cannot be read.
+    /// The files of the replica's checkpoint cannot be read.
     Files,
-    /// A log entry, or a state, of a level that this version does not know. Nothing was changed.
+    /// A log entry or a state needs a feature level that this version lacks. Nothing was changed.
     Level,
-    /// It lacks log entries, payloads or its checkpoint: see [`crate::group::Damage`].
+    /// The replica lacks log entries, payloads or its checkpoint: see
+    /// [`crate::group::ReplicaDamage`].
     Damage,
 }
 
 impl Cause {
-    /// All causes.
+    /// All causes, so that metrics can list each.
     pub const ALL: [Cause; 4] = [Cause::Entry, Cause::Files, Cause::Level, Cause::Damage];
 
     /// Whether the node tries to reopen the replica without an operator.
@@ -48,7 +51,7 @@ impl Cause {
         matches!(self, Cause::Files | Cause::Damage)
     }
 
-    /// Its name in metrics and in the status.
+    /// The cause's name in metrics and in the status.
     pub fn name(self) -> &'static str {
         match self {
             Cause::Entry => "entry",
@@ -74,11 +77,9 @@ pub struct Broken {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the replica of {group} is quarantined: {}", broken.reason)]
 pub struct Quarantine {
-    /// Its group.
     pub group: GroupId,
-    /// The failure.
     pub broken: Broken,
-    /// Since when, by this node's clock.
+    /// When the quarantine began, by this node's clock.
     pub since: Millis,
     /// The version of the program that failed.
     pub version: String,
@@ -92,8 +93,8 @@ pub(crate) fn guarded<T>(body: impl FnOnce() -> T) -> Result<T, String> {
     catch_unwind(AssertUnwindSafe(body)).map_err(|panic| text(&*panic))
 }
 
-/// Keeps only a literal. A formatted message can quote stored data, as that of a failed string
-/// slice does, and every viewer of the cluster's status reads this text.
+/// Returns a panic's message only if it is a literal. A formatted message can quote stored data, as
+/// that of a failed string slice does, and every viewer of the cluster's status reads this text.
 fn text(panic: &(dyn Any + Send)) -> String {
     panic.downcast_ref::<&str>().copied().unwrap_or(WITHHELD).to_owned()
 }
