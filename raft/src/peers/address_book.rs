@@ -1,10 +1,11 @@
-//! The addresses of a peer. They may change at any restart, so there are two sources: the catalog,
-//! and the peer's latest handshake.
+//! Chooses the address at which to connect to a peer.
 //!
-//! Either may be stale. The newer one is tried first, and the other after a failure. Reaching the
-//! wrong node is harmless, because every stream names its intended recipient.
+//! A node's address may change at any restart, and the catalog records the change only later. So
+//! there are two sources: the catalog, and the peer's latest handshake. Either may be stale. The
+//! newer one is tried first, and the other after a failure. Reaching the wrong node is harmless,
+//! because every stream names its intended recipient.
 
-/// The addresses of one node.
+/// The two known addresses of one node, and which of them is preferred.
 #[derive(Clone, Debug, Default)]
 pub(super) struct PeerAddresses {
     recorded: Option<String>,

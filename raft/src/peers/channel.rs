@@ -1,4 +1,8 @@
-//! Connects tonic through the environment's network, so that gRPC also runs in simulation.
+//! Opens gRPC connections to peers, for handshakes, snapshots and operators' calls.
+//!
+//! tonic would open its own TCP sockets. This connector uses the environment's network instead, so
+//! gRPC also runs in the simulation. The file also has the HTTP/2 settings that client and server
+//! share.
 
 use std::io;
 use std::pin::Pin;
@@ -11,18 +15,18 @@ use tonic::transport::{Channel, Endpoint, Uri};
 
 use crate::env::{Net, Stream};
 
-/// Flow-control window of a connection and of each of its streams: two full batches fit.
+/// The flow-control window of a connection and of each of its streams.
 pub(super) const WINDOW_BYTES: u32 = 8 << 20;
 /// The HTTP/2 frame size. The default of 16 KiB would cost many system calls per batch.
 pub(super) const HTTP_FRAME_BYTES_MAX: u32 = 1 << 20;
-/// A peer that answers no HTTP/2 ping for this long is gone.
+/// A peer that answers no HTTP/2 ping for this long is considered gone.
 const KEEPALIVE_TIMEOUT: Duration = Duration::from_secs(2);
 const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Connects to a peer's gRPC service at `host:port`.
 ///
 /// # Errors
-/// Whatever the connection attempt met, within a second.
+/// If the address is invalid, or no connection is made within a second.
 pub async fn connect(net: Arc<dyn Net>, address: &str) -> Result<Channel, tonic::transport::Error> {
     let endpoint = Endpoint::try_from(format!("http://{address}"))?
         .connect_timeout(super::CONNECT_TIMEOUT)

@@ -1,6 +1,8 @@
-//! Feature levels between peers. Each end of a stream announces the highest level that it supports.
+//! Keeps nodes that are too old out of the cluster during a rolling upgrade.
 //!
-//! A node below the cluster's level is rejected.
+//! A feature level names a set of log and state formats. Each end of a stream announces the highest
+//! level that it supports. A node below the cluster's level could not apply new entries, so both
+//! the calling and the accepting end reject it.
 
 use tonic::Status;
 

@@ -1,12 +1,15 @@
-//! The transport between nodes.
+//! The transport between nodes. [`Peers`] knows each node's address, and keeps links to it.
 //!
-//! Each ordered pair of nodes has two direct streams (`direct`). Each carries batched calls of all
-//! groups one way, and their replies back. The bulk stream carries entries and commands, and
-//! cancels, which must not overtake their commands. The control stream carries what must not wait
-//! behind them: heartbeats, votes and queries. Snapshots use gRPC. Every call has a deadline.
-//! Calls between services open a third stream, so their payloads do not delay replication.
+//! All groups share these links, so the number of connections does not grow with the groups. Each
+//! link is a direct stream (`direct`) that carries batched calls one way, and their replies back. A
+//! node has up to three links to each peer, so that large calls do not delay small ones:
+//! - The *bulk* link carries entries and commands. It also carries cancels, which must not overtake
+//!   their commands.
+//! - The *control* link carries heartbeats, votes and queries.
+//! - The *services* link carries calls between services.
 //!
-//! The transport does not interpret commands, and never retries.
+//! Snapshots use gRPC. Every call on a link has a deadline. The transport does not interpret
+//! commands, and never retries. [`server`] is the receiving side.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -40,7 +43,8 @@ use link::Ends;
 pub use link::{CallError, Link, Unanswered};
 pub use throttle::Throttle;
 
-/// Largest message between peers: a batch of commands or a chunk of a snapshot, with room to spare.
+/// The size limit on a message between peers. It leaves a wide margin for a batch of commands or a
+/// snapshot chunk.
 pub(crate) const MESSAGE_BYTES_MAX: usize = 64 << 20;
 
 /// How long a connection attempt may take.
@@ -50,7 +54,7 @@ pub(crate) const CONNECT_TIMEOUT: Duration = Duration::from_millis(1000);
 pub struct Peers {
     env: Env,
     me: NodeId,
-    /// The level that peers must know: the cluster's, as far as this node has heard.
+    /// The feature level that peers must support: the cluster's, as far as this node knows.
     required: Arc<AtomicU32>,
     state: RwLock<State>,
 }
@@ -59,7 +63,7 @@ pub struct Peers {
 struct State {
     cluster: String,
     own_address: String,
-    /// Shared with the links.
+    /// The links share these entries, so they see a new address when they reconnect.
     addresses: BTreeMap<NodeId, Arc<Mutex<PeerAddresses>>>,
     links: BTreeMap<(NodeId, Lane), Arc<Link>>,
 }
@@ -76,7 +80,7 @@ enum Lane {
 }
 
 impl pb::frame::Body {
-    /// Whether the call may wait for long, and so ends when its caller leaves.
+    /// Whether the call may wait for long, and so must be cancelled when its caller leaves.
     fn is_cancellable(&self) -> bool {
         matches!(self, Self::Command(pb::Command { receive: true, .. }) | Self::ServiceCall(_))
     }
@@ -93,7 +97,7 @@ impl Peers {
         })
     }
 
-    /// This node.
+    /// This node's id.
     pub fn me(&self) -> NodeId {
         self.me
     }
@@ -159,8 +163,8 @@ impl Peers {
         state.addresses.keys().copied().filter(|n| *n != self.me).collect()
     }
 
-    /// The link to a node for entries and commands, or nothing if its address is unknown.
-    /// Connecting happens in the background.
+    /// Returns the link to a node for entries and commands, or `None` if its address is unknown.
+    /// The link connects in the background.
     pub fn link(&self, node: NodeId) -> Option<Arc<Link>> {
         self.lane(node, Lane::Bulk)
     }
@@ -202,14 +206,15 @@ impl Peers {
         self.state.read().links.get(&(node, Lane::Bulk)).map_or(0, |link| link.calls())
     }
 
-    /// Whether a link to a node is up; this node itself always is reached.
+    /// Whether the bulk or the control link to a node is up. This node itself always counts as
+    /// connected.
     pub fn is_connected(&self, node: NodeId) -> bool {
         let state = self.state.read();
         let mut links = state.links.range((node, Lane::Bulk)..=(node, Lane::Control));
         node == self.me || links.any(|(_, link)| link.is_connected())
     }
 
-    /// The nodes that this one has had links to: whether all of them are up, and how many calls had
+    /// Returns for each node that has a link whether all its links are up, and how many calls got
     /// no reply.
     pub fn links(&self) -> BTreeMap<NodeId, (bool, Unanswered)> {
         let mut nodes = BTreeMap::new();
@@ -222,7 +227,8 @@ impl Peers {
         nodes
     }
 
-    /// The environment, for connections of other kinds (snapshots, greetings).
+    /// The environment, whose network also serves the gRPC connections for snapshots and
+    /// handshakes.
     pub fn env(&self) -> &Env {
         &self.env
     }

@@ -1,4 +1,8 @@
-//! The client for snapshot transfers. Each has its own connection, so that it delays no heartbeat.
+//! The gRPC client for snapshots, and for the payloads and log entries that repairs fetch.
+//!
+//! These transfers are large, so each uses its own connection instead of the shared links. They
+//! then delay no heartbeat or append. `group/snapshot` has the logic of a transfer, and this file
+//! has only the calls, their timeout and the settings.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,7 +13,7 @@ use super::pb::{self, peers_client::PeersClient};
 use super::{MESSAGE_BYTES_MAX, Peers, connect};
 use crate::types::NodeId;
 
-/// The receiver of a snapshot that goes into a backup. No node has this id.
+/// The node id that a backup uses when it requests a snapshot. No node has this id.
 pub const BACKUP: NodeId = NodeId(0);
 
 /// The timeout for one chunk.
@@ -20,17 +24,18 @@ const ANSWER_MAX: Duration = Duration::from_secs(15);
 pub struct SnapshotOptions {
     /// The rate limit on all snapshots that a node sends, in bytes per second; 0 for none.
     pub bytes_per_second: u64,
-    /// About how many bytes of rows a chunk has. It must get through a slow link in 15 s, and a
-    /// task that handles one holds up the others of its thread.
+    /// The approximate bytes of rows in one chunk. A chunk must cross a slow link within 15
+    /// seconds, and the task that handles it blocks the other tasks of its thread.
     pub chunk_bytes: usize,
-    /// The bytes that the receiver stages at a time. Payloads go to files only if there are enough.
+    /// The bytes that the receiver stages at a time. Payloads go to files only if a part has enough
+    /// of them.
     pub part_bytes: usize,
 }
 
 impl Default for SnapshotOptions {
     fn default() -> SnapshotOptions {
         SnapshotOptions {
-            // A quarter of a network of 1 Gbit/s.
+            // This is a quarter of a 1 Gbit/s network.
             bytes_per_second: 32 << 20,
             chunk_bytes: 256 << 10,
             part_bytes: 8 << 20,
@@ -38,7 +43,7 @@ impl Default for SnapshotOptions {
     }
 }
 
-/// A connection for snapshot transfers.
+/// A gRPC connection to one peer, for snapshots and repairs.
 pub struct Connection(PeersClient<tonic::transport::Channel>);
 
 impl Connection {

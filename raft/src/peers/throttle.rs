@@ -1,4 +1,8 @@
-//! Limits the bytes per second that all senders of a node share.
+//! A limit on bytes per second that several tasks share.
+//!
+//! Background work must leave bandwidth for clients. So all snapshots and repair data that a node
+//! sends pass through one throttle, and the scrubber uses another for its reads. An idle period
+//! earns no credit, so no burst follows it.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -8,7 +12,7 @@ use tokio::time::Instant;
 
 use crate::env::RateLimiter;
 
-/// Senders wait here until the bytes sent before them have had their time.
+/// Makes each caller wait until the bytes of earlier callers have drained at the allowed rate.
 pub struct Throttle {
     bytes_per_second: u64,
     limiter: Mutex<RateLimiter>,
@@ -16,7 +20,7 @@ pub struct Throttle {
 }
 
 impl Throttle {
-    /// 0 means without bound.
+    /// Creates a throttle. A rate of 0 means no limit.
     pub fn new(bytes_per_second: u64) -> Throttle {
         Throttle { bytes_per_second, limiter: Mutex::default(), passed: AtomicU64::new(0) }
     }
@@ -62,7 +66,7 @@ mod tests {
         assert_eq!(throttle.passed(), 750);
         throttle.pass(0).await;
         assert_eq!(begun.elapsed(), Duration::from_millis(750));
-        // A pause saves nothing up.
+        // An idle period earns no credit.
         tokio::time::sleep(Duration::from_secs(60)).await;
         throttle.pass(1_000).await;
         throttle.pass(0).await;

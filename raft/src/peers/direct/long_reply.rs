@@ -1,7 +1,8 @@
-//! Sends a long reply, such as a shard's records, from the buffer that it is in.
+//! Sends a long reply, such as a shard's records, without copying it into the message's buffer.
 //!
-//! Protobuf allows fields in any order. So the reply's bytes can end the message, after all that
-//! describes them. The reader sees an ordinary message.
+//! Protobuf allows fields in any order. So the writer encodes the headers of the nested messages by
+//! hand, and lets the reply's bytes end the message. It then writes those bytes from their own
+//! buffer. The reader sees an ordinary message.
 
 use bytes::Bytes;
 use prost::Message;
@@ -19,7 +20,7 @@ const TAGS: [u32; 3] = [5, 23, 1];
 /// The end of an encoded message.
 #[derive(Default)]
 pub(super) struct Tail {
-    /// The last frame, up to the first byte of its reply.
+    /// The encoding of the last frame, up to the first byte of its reply.
     pub(super) head: Vec<u8>,
     pub(super) reply: Bytes,
 }

@@ -1,7 +1,8 @@
-//! A direct stream carries protobuf messages on its own connection, without HTTP/2.
+//! A direct stream carries protobuf messages between two nodes, on its own connection and without
+//! HTTP/2.
 //!
-//! gRPC would copy each message once more and pass it between tasks. A direct stream has one task
-//! on each node.
+//! All Raft messages and forwarded commands travel this way. gRPC would copy each message once
+//! more, and pass it between tasks. A direct stream has one task on each node.
 //!
 //! Each end starts with [`PREFACE`]. Every message has a 32-bit big-endian length prefix. The
 //! caller first sends `Open` and gets `Opened`; all later messages are `Frames`. An idle end sends
@@ -29,23 +30,24 @@ mod long_reply;
 #[cfg(test)]
 mod tests;
 
-/// It has the length of HTTP/2's preface and another first byte, so both share a port.
+/// The first bytes of a stream. They have the length of HTTP/2's preface and another first byte, so
+/// both protocols can share a port.
 pub(super) const PREFACE: &[u8; 24] = b"MILLRACE PEER FRAMES 1\r\n";
-/// The longest `Open` or `Opened`.
+/// The size limit on `Open` and `Opened`.
 const OPENING_BYTES_MAX: usize = 4 << 10;
 /// The longest time that an end stays silent.
 const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(1);
-/// An end from which no byte has come for this long is gone.
+/// A peer from which no byte has come for this long is considered gone.
 const SILENCE_MAX: Duration = Duration::from_secs(3);
 /// The read size for short messages. The rest of a longer one is read directly into its final
 /// buffer.
 const BUFFER_BYTES: usize = 64 << 10;
-/// The last part of the timeout has its own timer. After a pause of the process, timers fire before
-/// tokio sees the bytes that arrived.
+/// The last part of the timeout has its own timer. After a pause of the process, a single timer
+/// would fire before tokio sees the bytes that have arrived.
 const GRACE: Duration = Duration::from_millis(100);
 const LENGTH_BYTES: usize = size_of::<u32>();
 
-/// Both directions of a connection.
+/// Splits a connection into its two directions.
 pub(super) fn split<S: Stream>(stream: S) -> (Reader<ReadHalf<S>>, Writer<WriteHalf<S>>) {
     let (read, write) = tokio::io::split(stream);
     (Reader::new(read), Writer::new(write))
@@ -65,7 +67,8 @@ impl<R: AsyncRead + Unpin> Reader<R> {
         }
     }
 
-    /// The other end's first message. None if that end speaks another protocol, or hangs up.
+    /// Reads the peer's preface and first message. Returns `None` if the peer speaks another
+    /// protocol, or hangs up.
     pub(in crate::peers) async fn opening<M: Message + Default>(
         &mut self,
     ) -> io::Result<Option<M>> {
@@ -77,7 +80,7 @@ impl<R: AsyncRead + Unpin> Reader<R> {
         }
     }
 
-    /// The next frames. There are none in a keepalive.
+    /// Reads the next message, which has no frames if it is a keepalive.
     pub(in crate::peers) async fn frames(&mut self) -> io::Result<Frames> {
         self.message(MESSAGE_BYTES_MAX).await
     }
@@ -88,7 +91,7 @@ impl<R: AsyncRead + Unpin> Reader<R> {
             let what = format!("a message has {length} bytes, but the limit is {bytes_max}");
             return Err(io::Error::new(ErrorKind::InvalidData, what));
         }
-        // Entries and commands are slices of it, so it has no spare capacity.
+        // Entries and commands keep slices of this buffer alive, so it gets no spare capacity.
         let mut bytes = Vec::with_capacity(length);
         self.fill((&mut bytes).limit(length)).await?;
         Ok(M::decode(Bytes::from(bytes))?)
@@ -100,7 +103,8 @@ impl<R: AsyncRead + Unpin> Reader<R> {
         Ok(bytes)
     }
 
-    /// Each byte is a sign of life, so a long message may take its time on a slow network.
+    /// Fills `buffer`. Each read restarts the timeout, so a long message may take its time on a
+    /// slow network.
     async fn fill(&mut self, mut room: impl BufMut) -> io::Result<()> {
         while room.has_remaining_mut() {
             if self.stream.buffer().is_empty() {
@@ -112,7 +116,7 @@ impl<R: AsyncRead + Unpin> Reader<R> {
                 Box::pin(tokio::time::sleep(GRACE)).await;
             };
             let read = tokio::select! {
-                // Bytes that have come count, however late it is.
+                // Bytes that have arrived count, even after the timeout.
                 biased;
                 read = self.stream.read_buf(&mut room) => read?,
                 () = silent => return Err(ErrorKind::TimedOut.into()),
@@ -128,7 +132,8 @@ impl<R: AsyncRead + Unpin> Reader<R> {
 /// The sending direction. No method is safe to cancel.
 pub(in crate::peers) struct Writer<W> {
     stream: W,
-    /// Empty between messages. A busy stream keeps its capacity.
+    /// The encoding buffer. It is empty between messages, and keeps its capacity while the stream
+    /// is busy.
     buffer: Vec<u8>,
 }
 
@@ -144,7 +149,8 @@ impl<W: AsyncWrite + Unpin> Writer<W> {
         self.send(message, Tail::default()).await
     }
 
-    /// Sends the frames of `queue` until it is closed. Calls `left` for each as it leaves.
+    /// Sends the frames of `queue` until it is closed. Calls `on_dequeue` for each frame that it
+    /// takes.
     pub(in crate::peers) async fn send_all(
         &mut self,
         queue: &mut mpsc::Receiver<Frame>,
@@ -152,12 +158,12 @@ impl<W: AsyncWrite + Unpin> Writer<W> {
     ) -> io::Result<()> {
         let mut keepalive = pin!(tokio::time::sleep(KEEPALIVE_INTERVAL));
         loop {
-            // It may hold frames, so it has to outlive a keepalive.
+            // This future may already hold frames, so a keepalive must not drop it.
             let mut batch = pin!(next_batch(queue, &left));
             let frames = loop {
                 keepalive.as_mut().reset(Instant::now() + KEEPALIVE_INTERVAL);
                 tokio::select! {
-                    // Frames are a sign of life, too.
+                    // Frames make a keepalive unnecessary.
                     biased;
                     frames = batch.as_mut() => break frames,
                     () = keepalive.as_mut() => {

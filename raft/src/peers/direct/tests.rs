@@ -1,4 +1,8 @@
-//! Both ends of a direct stream, on a pipe and with a paused clock.
+//! Tests the framing of a direct stream, with both ends on a small pipe and a paused clock.
+//!
+//! Frames of any size must arrive intact and in order. An idle, slow or paused peer must keep its
+//! stream, while a silent one must time out. A foreign protocol or an excessive length must be
+//! rejected.
 
 use std::io::ErrorKind;
 
@@ -36,7 +40,7 @@ fn with_length(message: &impl Message) -> Vec<u8> {
     [&length[..], &message.encode_to_vec()].concat()
 }
 
-/// Sends each frame after its pause, and gives the frames that arrive until the stream ends.
+/// Sends each frame after its pause, and returns the frames that arrive until the stream ends.
 async fn through(sent: &[(Duration, Frame)]) -> Vec<Frame> {
     let (near, far) = duplex(PIPE_BYTES);
     let (sender, mut queue) = mpsc::channel(1);
@@ -133,7 +137,7 @@ async fn a_process_that_was_paused_reads_on() {
     assert_eq!(came.unwrap(), Frames::default());
 }
 
-/// What a reader makes of an end that sends these bytes and hangs up.
+/// Returns how a reader interprets a peer that sends these bytes and hangs up.
 async fn opening(bytes: &[u8]) -> Result<Option<pb::Opened>, ErrorKind> {
     let opened = Reader::new(bytes).opening().await;
     opened.map_err(|error| error.kind())

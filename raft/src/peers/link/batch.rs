@@ -1,7 +1,9 @@
-//! Batches queued frames into one message, to save system calls on both nodes.
+//! Combines the frames that are queued for a peer into one message, to save system calls on both
+//! nodes.
 //!
-//! A frame is **deferrable** if no caller waits for its reply. It goes with the next urgent frame,
-//! or after [`DEFERRED_MAX`].
+//! A frame is one call or reply of any group. It is **deferrable** if no client waits for it, such
+//! as an append that carries only a commit index. A deferrable frame goes with the next urgent
+//! frame, or after [`DEFERRED_MAX`].
 
 use std::time::Duration;
 
@@ -11,15 +13,16 @@ use crate::peers::pb::command_reply::Reply;
 use crate::peers::pb::frame::Body;
 use crate::peers::pb::{self, Frame, Frames};
 
-/// Frames that go into one message, unless [`BATCH_BYTES_MAX`] is reached before.
+/// The limit on the frames of one message.
 const BATCH_FRAMES_MAX: usize = 512;
-/// Bytes of entries, commands and replies after which a message is closed.
+/// A message takes no further frame once its entries, commands and replies have this many bytes.
 const BATCH_BYTES_MAX: usize = 1 << 20;
 /// How long a deferrable frame can wait.
 const DEFERRED_MAX: Duration = Duration::from_millis(10);
 
-/// Waits for a frame and takes those queued behind it, within the bounds of a message. Calls `left`
-/// for each frame as it leaves the queue, so that the count is right even if the future is dropped.
+/// Waits for a frame, and takes those queued behind it, within the limits of a message. Calls
+/// `on_dequeue` for each frame at once, so that the queue's byte count is right even if the future
+/// is dropped.
 pub(in crate::peers) async fn next_batch(
     queue: &mut mpsc::Receiver<Frame>,
     left: impl Fn(&Frame),
@@ -130,7 +133,8 @@ mod tests {
         assert_eq!(began.elapsed(), DEFERRED_MAX);
     }
 
-    /// Seven reads of shards would exceed the size of a message.
+    /// Without this limit, seven replies to reads of shards could exceed the size limit of a
+    /// message.
     #[tokio::test(start_paused = true)]
     async fn a_long_reply_closes_its_message() {
         let (sender, mut queue) = mpsc::channel(8);

@@ -1,4 +1,8 @@
-//! One call to another node, and its errors.
+//! The caller's side of one call on a [`PeerLink`]: queues the frame, and waits for its reply.
+//!
+//! All groups share the link, so each call has a number that its reply repeats. A call never waits
+//! for a connection or for space in the queue, but fails at once, so a slow peer cannot exhaust
+//! memory. If the caller of a long poll leaves, a cancel frame ends the call on the other node.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -23,7 +27,7 @@ pub enum CallError {
     /// Too many calls are waiting to be sent. The call was not sent.
     #[error("too many calls are waiting for node {0}")]
     Overloaded(NodeId),
-    /// The other node could not handle it.
+    /// The other node could not handle the call.
     #[error("node {0} failed: {1}")]
     Failed(NodeId, String),
     /// The group has moved to this epoch, without the calling replica.
@@ -38,14 +42,14 @@ pub(super) struct Counters {
     pub(super) overloaded: AtomicU64,
 }
 
-/// Calls to a node that had no reply, since this node started.
+/// Counts the calls to a node that got no reply, since this node started.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Unanswered {
-    /// Without a connection, or with one that broke.
+    /// Calls that found no connection, or whose connection broke.
     pub unreachable: u64,
-    /// Not in time.
+    /// Calls whose deadline passed.
     pub timeout: u64,
-    /// Not sent, because too many waited.
+    /// Calls that were not sent, because the queue was full.
     pub overloaded: u64,
 }
 
@@ -58,8 +62,8 @@ impl Unanswered {
 }
 
 impl Link {
-    /// Sends a call now and gives a future of its reply. Calls are sent in the order of these
-    /// calls.
+    /// Queues a call at once, and returns a future of its reply. So calls are sent in the order in
+    /// which this method is called.
     pub fn call(
         &self,
         group: GroupId,
@@ -67,7 +71,7 @@ impl Link {
         deadline: Duration,
     ) -> impl Future<Output = Result<Body, CallError>> + Send + use<> {
         let node = self.node;
-        // A receive that was given up must not be handed a message.
+        // A receive whose caller has left must be cancelled, or it would take a message.
         let cancel = body.is_cancellable().then(|| self.queue.clone());
         let started = self.start_call(group, body);
         let shared = self.shared.clone();
@@ -120,7 +124,7 @@ impl Shared {
         is_queued
     }
 
-    /// A frame has left the queue.
+    /// Subtracts a frame that has left the queue from the queued bytes.
     pub(super) fn has_left(&self, frame: &Frame) {
         self.queued.fetch_sub(weight(frame), Ordering::Relaxed);
     }
@@ -132,7 +136,7 @@ impl Counters {
             CallError::Unreachable(_) => &self.unreachable,
             CallError::Timeout(_) => &self.timeout,
             CallError::Overloaded(_) => &self.overloaded,
-            // It was answered.
+            // These calls did get a reply.
             CallError::Failed(..) | CallError::Superseded(..) => return,
         };
         counter.fetch_add(1, Ordering::Relaxed);
@@ -179,7 +183,7 @@ mod tests {
             });
             link.start_call(GroupId(1), body).map(drop)
         };
-        // Alone, a call may have any size.
+        // In an empty queue, a call may have any size.
         assert_eq!(call(QUEUE_BYTES_MAX + 1), Ok(()));
         assert_eq!(call(1), Err(CallError::Overloaded(node)));
         link.shared.has_left(&frames.try_recv().unwrap());

@@ -1,4 +1,8 @@
-//! The link to one other node. A task keeps a stream open, reconnects, and exchanges frames on it.
+//! A link is this node's outgoing stream to one peer, shared by the calls of all groups.
+//!
+//! A background task connects, writes the queued calls (`batch.rs`), and hands each reply to its
+//! caller (`call.rs`). When the stream breaks, the task fails all pending calls and reconnects with
+//! a backoff. It never resends a call, because only the caller knows whether that is safe.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, AtomicUsize, Ordering};
@@ -27,17 +31,18 @@ use batch::weight;
 use call::Counters;
 pub use call::{CallError, Unanswered};
 
-/// Calls that may wait for the writer; beyond them a call fails at once instead of growing memory.
+/// The limit on calls that wait for the writer. Further calls fail at once, so memory stays
+/// bounded.
 const QUEUE_FRAMES_MAX: usize = 8192;
-/// Likewise for the bytes of their entries and commands. One call may exceed them.
+/// The limit on the bytes of those calls. A single call may exceed it.
 const QUEUE_BYTES_MAX: usize = 128 << 20;
 /// Pauses between connection attempts.
 const RECONNECT: Backoff = Backoff::new(Duration::from_millis(20), Duration::from_millis(500));
-/// How long a node may take to accept a stream. At an old address something else may listen that
-/// takes the connection and never answers, such as the node's own API.
+/// How long a node may take to accept a stream. At a stale address, another server may accept the
+/// connection and never answer, such as the node's own API.
 const OPEN_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// The two ends of a link.
+/// Identifies the two ends of a link, for its handshake.
 pub(super) struct Ends {
     pub(super) me: NodeId,
     pub(super) cluster: String,
@@ -45,7 +50,7 @@ pub(super) struct Ends {
     pub(super) address: String,
     /// The other node.
     pub(super) node: NodeId,
-    /// The level that it must know.
+    /// The feature level that the other node must support.
     pub(super) required: Arc<AtomicU32>,
 }
 
@@ -60,7 +65,7 @@ struct Shared {
     address: Arc<Mutex<PeerAddresses>>,
     next_call: AtomicU64,
     connected: AtomicBool,
-    /// Bytes of the calls that wait for the writer.
+    /// The bytes of the calls that wait for the writer.
     queued: AtomicUsize,
     pending: Mutex<FxHashMap<u64, oneshot::Sender<Body>>>,
     unanswered: Counters,
@@ -84,7 +89,8 @@ impl Shared {
         }
     }
 
-    /// The other node has accepted a stream. Calls may use it, unless that node is too old.
+    /// Marks the link as connected after the other node has accepted a stream, unless that node is
+    /// too old.
     fn opened(&self, ends: &Ends, known: Level) -> Result<(), tonic::Status> {
         feature_level::check(ends.node, known, Level(ends.required.load(Ordering::Relaxed)))?;
         self.connected.store(true, Ordering::Relaxed);
@@ -118,7 +124,7 @@ impl Link {
     }
 
     /// Connects without the usual pause, unless a stream is open. Afterwards
-    /// [`Link::is_connected`] is right even about a node that has just restarted.
+    /// [`PeerLink::is_connected`] is right even about a node that has just restarted.
     pub async fn connect_now(&self) {
         // The first attempt may have begun before the node was back.
         for _ in 0..2 {
@@ -149,7 +155,8 @@ impl Link {
 
 type Error = Box<dyn std::error::Error + Send + Sync>;
 
-/// Connects, exchanges frames until the stream breaks, fails what was pending, and begins again.
+/// The link's task: connects, exchanges frames until the stream breaks, fails the pending calls,
+/// and repeats.
 async fn keep_connected(
     env: Env,
     ends: Ends,
@@ -208,7 +215,8 @@ async fn exchange(
         }
     };
     Ok(tokio::select! {
-        // The writer yields after each message. The reader could use up each turn of the task.
+        // The writer comes first, because a busy reader could starve it. It yields after each
+        // message.
         biased;
         ended = writer.send_all(queue, |frame| shared.has_left(frame)) => ended,
         broken = reading => broken,
@@ -216,7 +224,7 @@ async fn exchange(
 }
 
 impl Ends {
-    /// How a node that knows `level` introduces itself.
+    /// Builds the handshake of a node that supports feature level `level`.
     fn open(&self, level: Level) -> pb::Open {
         pb::Open {
             cluster: self.cluster.clone(),

@@ -1,7 +1,9 @@
-//! Authorises peer calls by certificate.
+//! Authorises calls on the peer port by the caller's TLS certificate.
 //!
-//! A certificate names hosts, not a node id, because the cluster may assign another id. So a caller
-//! needs a certificate for the host that the catalog records for its id.
+//! A certificate has a role, which decides the calls that it may make. It must also not let one
+//! node impersonate another. A certificate names hosts, not a node id, because the cluster may
+//! assign another id. So a caller needs a certificate for the host that the catalog records for its
+//! id.
 
 use tonic::service::Interceptor;
 use tonic::{Request, Status};
@@ -12,7 +14,7 @@ use crate::env::tls::Role;
 use crate::peers::pb::frame::Body;
 use crate::types::NodeId;
 
-/// The sender of a request.
+/// Returns the identity that the request's connection has proved.
 pub fn caller_of<T>(request: &Request<T>) -> Caller {
     let caller = request.extensions().get().cloned();
     caller.unwrap_or(Caller::Unauthenticated)
@@ -65,8 +67,8 @@ pub(super) fn check_address(caller: &Caller, address: &str) -> Result<(), Status
     }
 }
 
-/// Whether a call is made in the name of the node that sends it. Leaders and candidates speak for
-/// themselves only, and a heartbeat is that of its sender.
+/// Whether a call is made in the name of the node that sends it. The leader, candidate or heartbeat
+/// sender that a call names must be `node` itself.
 pub(super) fn speaks_for(node: NodeId, call: &Body) -> bool {
     let vote = match call {
         Body::Append(append) => &append.vote,

@@ -1,4 +1,9 @@
-//! Handles the frames of one stream.
+//! Dispatches the calls that arrive on one peer's stream to the node and its replicas.
+//!
+//! A group's appends and commands must take effect in the order in which they were sent, but one
+//! slow call must not delay the other groups. So each call is polled once in order, which enqueues
+//! it, and gets its own task only if it then has to wait. Long polls are cancelled when their
+//! caller or the stream goes away.
 
 use std::pin::pin;
 use std::sync::Arc;
@@ -16,9 +21,8 @@ use crate::peers::pb::frame::Body;
 use crate::peers::pb::{Frame, Frames};
 use crate::types::{GroupId, NodeId};
 
-/// Handles frames in order. Each is polled once here, which hands it to its group; what is not
-/// finished by then waits in a task of its own, so that a slow call holds up no other. The stream
-/// ends if `caller` speaks for another node.
+/// Handles frames in order, and queues their replies. The stream ends if `caller` sends a call in
+/// another node's name.
 pub(super) async fn read_frames(
     caller: NodeId,
     frames: impl Stream<Item = Frames>,
@@ -65,11 +69,12 @@ pub(super) async fn read_frames(
     }
 }
 
-/// Calls that wait on behalf of a stream's other end. They end with the stream.
+/// The cancellable calls of one stream that are still running. They are aborted when the stream
+/// ends.
 #[derive(Default)]
 struct Waiting {
     calls: FxHashMap<u64, AbortHandle>,
-    /// At this many entries, ended ones are removed.
+    /// Finished calls are removed when the map reaches this size.
     sweep_at: usize,
 }
 

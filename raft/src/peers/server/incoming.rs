@@ -1,4 +1,8 @@
-//! Accepts connections on the peer port. The first byte distinguishes a direct stream from gRPC.
+//! Accepts connections on the peer port, and sorts them by protocol.
+//!
+//! Direct streams (`peers/direct`) and gRPC share this port, so operators need to open only one.
+//! After the TLS handshake, the first byte tells them apart. A gRPC connection is handed to tonic.
+//! A direct stream is authorised here, and served by its own task (`frames.rs`).
 
 use std::io::{self, ErrorKind, IoSlice};
 use std::pin::Pin;
@@ -17,15 +21,17 @@ use crate::env::{Accepted, Acceptor, Budget, Caller, Listener};
 use crate::peers::{direct, pb};
 use crate::types::NodeId;
 
-/// Connections of peers and operators: some for each node of a large cluster.
+/// The limit on connections of peers and operators. It allows several for each node of a large
+/// cluster.
 const CONNECTIONS_MAX: usize = 1024;
 /// How long a client may take for the preface of its protocol.
 const PREFACE_TIMEOUT: Duration = Duration::from_secs(10);
 /// The timeout for a TLS handshake, which occupies a connection slot.
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// The authenticated gRPC connections. Direct streams get their own tasks. Handshakes run
-/// concurrently, and one extra accept is always pending, so that idle connections are evicted.
+/// Returns the stream of authenticated gRPC connections. Direct streams get their own tasks.
+/// Handshakes run concurrently, and one extra accept is always pending, so that idle connections
+/// are evicted.
 pub(super) fn incoming(
     listener: Box<dyn Listener>,
     service: Service,
@@ -84,7 +90,8 @@ impl Service {
         });
         let (replies, mut outgoing) = mpsc::channel(REPLIES_MAX);
         tokio::select! {
-            // The writer yields after each message. The reader could use up each turn of the task.
+            // The writer comes first, because a busy reader could starve it. It yields after each
+            // message.
             biased;
             ended = writer.send_all(&mut outgoing, |_| ()) => ended,
             () = read_frames(caller, frames, self.inbound.clone(), replies) => Ok(()),
@@ -92,7 +99,8 @@ impl Service {
     }
 }
 
-/// Says why a stream is closed. A hang-up is common: the other node has ended.
+/// Logs why a stream ends. A hang-up is normal when the other node stops, so it gets the lowest
+/// level.
 fn note_end(caller: NodeId, error: &io::Error) {
     match error.kind() {
         ErrorKind::InvalidData => {
@@ -103,6 +111,7 @@ fn note_end(caller: NodeId, error: &io::Error) {
     }
 }
 
+/// An accepted connection for tonic. It attaches the caller's identity to each request.
 pub(super) struct GrpcConnection(pub(super) Accepted);
 
 impl Connected for GrpcConnection {

@@ -1,4 +1,10 @@
-//! The server side of the transport.
+//! The server side of the transport: serves the peer port, and checks who calls.
+//!
+//! The transport knows neither Raft nor the node, so it passes calls on through two traits.
+//! [`PeerService`] is the node, and [`ReplicaService`] is one of its replicas. Streams and the
+//! calls for snapshots and repairs must come from this cluster, be meant for this node, and match
+//! the caller's certificate (`callers.rs`). This file has the gRPC methods, and `incoming.rs`
+//! serves the direct streams.
 
 use std::sync::Arc;
 
@@ -23,9 +29,9 @@ pub use callers::{RequiredRole, caller_of};
 use callers::{check_address, check_number};
 use incoming::incoming;
 
-/// Calls that one connection may have under way. Nodes and operators need a few.
+/// The limit on concurrent gRPC calls on one connection. Nodes and operators need only a few.
 const STREAMS_MAX: u32 = 64;
-/// Replies that may wait for the network on one stream.
+/// The limit on replies that wait for the network on one stream.
 const REPLIES_MAX: usize = 8192;
 
 /// The calls that the server makes on one replica.
@@ -33,13 +39,13 @@ pub trait ReplicaService: Send + Sync {
     /// Answers a message of the group. Messages take effect in the order in which their futures are
     /// first polled.
     fn answer(self: Arc<Self>, message: Body) -> BoxFuture<'static, Body>;
-    /// Payloads, for a replica whose own copies are damaged.
+    /// Reads payloads for a replica whose own copies are damaged.
     fn give_payloads(
         self: Arc<Self>,
         request: pb::PayloadRequest,
     ) -> BoxFuture<'static, Result<pb::PayloadReply, Status>>;
 
-    /// The end of the log, and entries for a replica whose own are damaged.
+    /// Reports the end of the log, and reads entries for a replica whose own are damaged.
     fn give_log(
         self: Arc<Self>,
         request: pb::LogRequest,
@@ -49,7 +55,7 @@ pub trait ReplicaService: Send + Sync {
         self: Arc<Self>,
         offer: pb::SnapshotOffer,
     ) -> BoxFuture<'static, Result<pb::SnapshotTaken, Status>>;
-    /// The next chunk of a snapshot.
+    /// Returns the next chunk of a snapshot.
     fn read_snapshot(
         self: Arc<Self>,
         request: pb::SnapshotRequest,
@@ -58,19 +64,20 @@ pub trait ReplicaService: Send + Sync {
 
 /// The calls that the server makes on the node.
 pub trait PeerService: Send + Sync + 'static {
-    /// The replica of a group. One that is not open answers that it is not, or is opened.
+    /// Returns the handler for a group's replica. A closed replica is either opened, or answers
+    /// that it is not open.
     fn group(&self, group: GroupId) -> Arc<dyn ReplicaService>;
-    /// A command that another node forwarded to the leader it believes this node to be. It is
-    /// queued when this returns, so that commands keep their order.
+    /// Handles a command that another node has forwarded, believing this node to be the leader. The
+    /// command is queued before this returns, so commands keep their order.
     fn command(&self, group: GroupId, command: pb::Command)
     -> BoxFuture<'static, pb::CommandReply>;
-    /// A call to one of the node's services. It is dropped if its caller leaves.
+    /// Handles a call to one of the node's services. The future is dropped if the caller leaves.
     fn service_call(&self, _: GroupId, _: pb::ServiceCall) -> BoxFuture<'static, pb::ServiceReply> {
         Box::pin(std::future::ready(pb::ServiceReply::default()))
     }
     /// The message counts of a queue partition.
     fn counts(&self, group: GroupId) -> pb::CountsReply;
-    /// The leader of a group wants to park it.
+    /// Answers a leader that wants to park its group.
     fn park(&self, group: GroupId, asked: pb::Park) -> BoxFuture<'static, pb::ParkReply>;
     /// Answers another node's heartbeat.
     fn node_heartbeat(&self, heartbeat: pb::NodeHeartbeat) -> pb::NodeHeartbeatReply;
@@ -86,11 +93,11 @@ pub trait PeerService: Send + Sync + 'static {
     ) -> BoxFuture<'static, Result<pb::HelloReply, Status>>;
 }
 
-/// Serves peers on `listener` until `stop`. Other gRPC services of the node may join it in `more`.
+/// Serves peers on `listener` until `stop`. `more` has the node's other gRPC services for this
+/// port.
 ///
-/// At `stop`, the streams of peers end, too. A stream that outlived it would keep this node's log
-/// in use, and its other end would go on asking here when the node has long been back at another
-/// address.
+/// `stop` also ends the peers' streams. A stream that outlived it would keep this node's WAL in
+/// use. Its peer would also keep calling here after the node had restarted at another address.
 ///
 /// # Errors
 /// If serving ends for another reason than `stop`.
@@ -159,7 +166,8 @@ impl Service {
         Ok(())
     }
 
-    /// Another node may now have a peer's old address. Its replies must not count as that peer's.
+    /// Rejects a call that is meant for another node. This node may have taken over that node's
+    /// address, and its replies must not count as that node's.
     fn check_recipient(&self, node: u64) -> Result<(), Status> {
         let me = self.peers.me();
         if node != me.0 {
