@@ -1,4 +1,9 @@
-//! A group whose time is ahead of the clocks.
+//! Tests that time keeps passing in a group whose time is far ahead of the clocks.
+//!
+//! A group's time never goes back, so one wrong stamp could freeze its timeouts
+//! (`src/group/clock_skew.rs`). The tests move a manual clock 400 days ahead for one entry, and
+//! then back. Visibility timeouts and retention must still take their normal time, also after a
+//! restart.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -21,7 +26,7 @@ const NOW: u64 = 20_000 * DAY;
 const AHEAD: u64 = 400 * DAY;
 const VISIBILITY_MS: u64 = 30_000;
 
-/// A clock and an uptime that are moved by hand, in milliseconds.
+/// A time in milliseconds that the test moves by hand.
 #[derive(Default)]
 struct Hand(AtomicU64);
 
@@ -37,7 +42,7 @@ impl Clock for Hand {
     }
 }
 
-/// The uptime of the node goes on with the real one, so that leases work, and by hand.
+/// The real uptime, which keeps leases working, plus an offset that the test moves by hand.
 struct Passing(Arc<dyn Uptime>, Arc<Hand>);
 
 impl Uptime for Passing {
@@ -73,7 +78,7 @@ impl World {
         start_in(env, self.dir.path(), self.store.clone(), options())
     }
 
-    /// Time passes for everybody.
+    /// Advances both the wall clock and the uptime.
     fn pass(&self, ms: u64) {
         self.clock.add(ms);
         self.passed.add(ms);
@@ -84,7 +89,7 @@ fn latest(group: &Group) -> u64 {
     group.replica().read(|machine: &Machine| machine.now().0)
 }
 
-/// The commands' stamps are what matters.
+/// Proposes a command without any effect, which stamps the group with the current time.
 async fn tick(group: &Group) {
     propose(group, QueueOp::Acknowledge(Acknowledge::default())).await;
 }
@@ -97,7 +102,7 @@ async fn receive(group: &Group) -> Vec<Delivered> {
     }
 }
 
-/// A leader's clock was ahead for a moment.
+/// Opens a queue, and stamps one of its entries 400 days ahead.
 async fn poisoned(world: &World, groups: &Arc<Groups>) -> Arc<Group> {
     let group = open(groups, 1).await;
     let configure = Configure { version: 1, retention_ms: DAY, ..Configure::default() };
@@ -120,7 +125,7 @@ async fn a_group_that_is_ahead_goes_on_and_loses_nothing() {
     assert!((NOW + AHEAD..NOW + AHEAD + 60_000).contains(&begun), "{begun}");
     assert!(receive(&group).await.is_empty());
 
-    // Its timeout ends, and age goes on as it should: neither too early nor never.
+    // The visibility timeout and the retention period each end after their normal time.
     world.pass(VISIBILITY_MS + 1_000);
     let time = group.replica().read(|machine| group.time(machine));
     assert!(time.0 >= begun + VISIBILITY_MS, "readers go by it, too: {time:?}");
@@ -131,7 +136,7 @@ async fn a_group_that_is_ahead_goes_on_and_loses_nothing() {
     world.pass(DAY / 2 + 1_000);
     assert_eq!(receive(&group).await.len(), 0, "and now a day");
 
-    // What the clocks do makes no difference.
+    // Further jumps of the clock make no difference.
     send(&group, 10).await;
     world.clock.add(300 * DAY);
     tick(&group).await;
@@ -157,7 +162,7 @@ async fn it_goes_on_from_the_last_stamp_after_a_restart() {
     world.pass(3_600_000);
     let groups = world.start();
     let group = open(&groups, 1).await;
-    // The first batch of a leader may come before it has applied what was there.
+    // A new leader may stamp its first batch before it has applied the earlier entries.
     tick(&group).await;
     tick(&group).await;
     world.pass(5_000);

@@ -1,5 +1,9 @@
-//! The log of a quarantined replica makes way for the others, and is back when the replica is tried
-//! again.
+//! Tests that a quarantined replica's log is evicted from the shared WAL to a file, and restored
+//! when the replica is retried (`src/groups/evicted_log.rs`).
+//!
+//! Without eviction, the replica would pin the WAL's segments for ever. A planted bug makes one
+//! queue panic, and another queue then writes far more than the WAL's budget. The tests also damage
+//! the file, and check that a key encrypts it.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -17,10 +21,11 @@ use crate::common::cipher::new_cipher;
 use crate::groups::node::{configure, messages, open, options, send, send_body, start, start_in};
 
 const BROKEN: GroupId = GroupId(1);
-/// Many times what the log may have.
+/// This many sends write several times the WAL's budget.
 const SENDS: usize = 200;
 
-/// A replica with a vote, a purged beginning and entries, which is quarantined.
+/// Creates a replica with a vote, a purge mark and entries, and gets it quarantined. Returns the
+/// number of its messages.
 async fn broken(groups: &Arc<Groups>) -> u64 {
     let group = open(groups, BROKEN.0).await;
     configure(&group).await;
@@ -41,11 +46,11 @@ async fn broken(groups: &Arc<Groups>) -> u64 {
     groups.handle_faults().await.unwrap();
     let quarantine = groups.quarantine_of(BROKEN).unwrap();
     assert_eq!(quarantine.broken.cause, Cause::Entry);
-    // With the poisoned one.
+    // The count includes the poisoned message.
     sent + 6
 }
 
-/// Others write many times what the log may have. Returns the segments that are in use then.
+/// Has another group write several times the WAL's budget. Returns the segments in use afterwards.
 async fn press(groups: &Arc<Groups>) -> u64 {
     let other = open(groups, 2).await;
     if other.progress().applied < 3 {
@@ -80,7 +85,7 @@ async fn a_quarantined_log_pins_nothing_and_comes_back_whole() {
     assert!(groups.on_disk().await.unwrap().contains(&BROKEN));
     end(groups).await;
 
-    // It is still quarantined after a restart, and whoever asks for its log gets it.
+    // The quarantine survives a restart. A query for the log restores it to the WAL.
     let groups = start(dir.path(), store.clone());
     assert!(groups.quarantine_of(BROKEN).is_some());
     assert!(groups.on_disk().await.unwrap().contains(&BROKEN));
@@ -89,13 +94,13 @@ async fn a_quarantined_log_pins_nothing_and_comes_back_whole() {
     let in_use = press(&groups).await;
     assert!(in_use <= 2 * budget && file(dir.path()).exists(), "{in_use}");
 
-    // A program that copes with the entry goes on where the replica was.
+    // Once the bug is gone, the replica resumes where it stopped.
     plant(None);
     assert!(groups.retry(BROKEN, false).is_some());
     let group = open(&groups, BROKEN.0).await;
     assert!(!file(dir.path()).exists());
     assert!(group.leadership().term > had.term(), "its vote is back");
-    // Before this one was answered, all others were applied.
+    // The reply to this send proves that all earlier entries were applied.
     send(&group, 100).await;
     assert_eq!(messages(&group), sent + 1);
     drop(group);
@@ -121,7 +126,7 @@ async fn a_damaged_file_keeps_the_replica_closed_and_says_why() {
         groups.retry(BROKEN, false);
         let rejected = try_open(&groups).await;
         assert!(rejected.contains("the file of a quarantined replica's log"), "{rejected}");
-        // What came back of it is no log.
+        // The partly restored log must not make the replica usable.
         groups.limit_log().await;
         assert!(groups.get(BROKEN).is_none());
     }

@@ -1,4 +1,8 @@
-//! Entries and payloads stay in memory only while a replica needs them.
+//! Tests that entries and payloads stay in memory only while a replica needs them.
+//!
+//! On three nodes, the WAL's cache must drop applied entries, except those that the leader still
+//! has to send to an absent follower. Followers serve no reads, so they must also drop a
+//! checkpoint's payloads from the page cache. A wrapped disk records those calls.
 
 use std::sync::Arc;
 

@@ -1,4 +1,8 @@
-//! A queue on three nodes whose files are damaged while all of them are stopped.
+//! Tests how replicas repair each other when they open with damaged files (`src/group/open`).
+//!
+//! Three nodes store six messages and stop. Each test then flips bits in their logs, truncates
+//! them, or deletes payload files. If any node has a good copy, no message may be lost. Otherwise
+//! the replicas must stay closed and name the loss, and a new epoch must lose only those messages.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -32,8 +36,8 @@ async fn send(group: &Group, number: u64) {
 }
 
 impl Disks {
-    /// Messages 1 to 6 are on all nodes. With `checkpoints`, each is in a payload file of its own,
-    /// and the log is purged.
+    /// Stores messages 1 to 6 on all nodes, and stops them. With `checkpoints`, each message is in
+    /// its own payload file, and the log is purged.
     async fn filled(checkpoints: bool) -> Disks {
         let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
         let disks = Disks { dirs, stores: Default::default() };
@@ -77,7 +81,8 @@ impl Disks {
         self.dirs[node].path().join(format!("letters/{}/{number}", GROUP.0))
     }
 
-    /// As if a node had crashed before it wrote an outline, and then lost the end of its log.
+    /// Truncates a node's WAL at a message, and removes the outline and manifest that record what
+    /// was lost. The log is then in doubt.
     fn cut(&self, node: usize, number: u64) {
         let (bytes, body) = (fs::read(self.segment(node)).unwrap(), body(number).into_bytes());
         let at = bytes.windows(body.len()).position(|there| there == body).unwrap();
@@ -126,7 +131,7 @@ async fn open_all(nodes: &[Node]) -> Vec<Arc<Group>> {
     replicas
 }
 
-/// What a replica lacks that cannot open.
+/// Asserts that the replica cannot open, and returns what it has lost.
 async fn losses(node: &Node) -> Vec<Loss> {
     assert!(matches!(open(node).await, Err(OpenError::NoState(GROUP))));
     let reason = node.groups.quarantine_of(GROUP).unwrap().broken.reason;
@@ -161,7 +166,7 @@ async fn an_entry_that_a_checkpoint_covers_needs_no_other_replica() {
     assert_eq!(messages(&open(&disks.node(1).await).await.unwrap()), 6);
 }
 
-/// Only nodes 1 and 2 have message 7.
+/// Returns disks on which only nodes 1 and 2 have message 7.
 async fn third_lags() -> Disks {
     let disks = Disks::filled(false).await;
     let nodes = disks.start().await;

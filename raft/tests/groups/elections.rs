@@ -1,4 +1,8 @@
-//! Elections of many groups at once, and of groups that commands wake.
+//! Tests the scheduling of elections (`src/groups/elections.rs`).
+//!
+//! A node limits its concurrent elections, so groups without a majority must not use up all slots
+//! when a leader's node fails. Also, a command that wakes a group must not start a second election
+//! that could depose the winner of the first.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -16,9 +20,9 @@ use crate::groups::cluster::{NODES, Node, introduce, start, stop};
 use crate::groups::node::{TIMEOUT, until};
 use crate::groups::quiet::make_lead;
 
-/// More than have an election under way at a time.
+/// The groups that keep a majority. They exceed the limit of 32 concurrent elections.
 const HEALTHY: u64 = 70;
-/// The same, of groups that can elect nobody.
+/// The groups that lose their majority. They exceed that limit too.
 const HOPELESS: u64 = 40;
 
 async fn open(node: &Node, first: bool, ids: std::ops::Range<u64>) -> Vec<Arc<Group>> {
@@ -78,7 +82,7 @@ async fn a_command_begins_no_election_against_the_candidate_that_its_replica_vot
     voted.clone().answer(Body::Vote(ballot)).await;
 
     voted.lead_or_follow(Duration::ZERO).await.unwrap_err();
-    // An election that began before this one would have raised its term by the end.
+    // If `voted` had started an election, its term would have risen by the end of this one.
     free.lead_or_follow(TIMEOUT).await.unwrap();
     assert_eq!(voted.leadership().term, 1);
 }

@@ -1,4 +1,8 @@
-//! A group loses its majority for good, goes on with one replica, and the others come back.
+//! Tests the recovery of a group that has lost its majority (`src/group/epoch.rs`).
+//!
+//! Two of three nodes stop, and the third continues alone in a new epoch. The two then return, and
+//! form a majority of the old epoch. Neither side may affect the other. An old replica must learn
+//! that it is superseded, and can rejoin after it has deleted its data.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -37,7 +41,8 @@ async fn again(at: usize, dir: &Path) -> Node {
     start(NODES[at], dir, Arc::new(MemoryStore::default())).await
 }
 
-/// Has the third node's replica go on alone in epoch 1. Doing it again changes nothing.
+/// Continues the group on this node alone, in epoch 1. Also checks that a repeated call changes
+/// nothing.
 async fn goes_on_alone(node: &Node) -> Arc<Group> {
     assert!(node.groups.begin_epoch(GROUP, MachineKind::Queue, 0, &BTreeSet::new()).await.is_ok());
     node.groups.close(GROUP).await;
@@ -53,7 +58,7 @@ async fn goes_on_alone(node: &Node) -> Arc<Group> {
     group
 }
 
-/// Has the first node forget what it has, and join the group in its new epoch.
+/// Deletes the first node's replica, and adds the node to the group in its new epoch.
 async fn joins_again(one: &Node, third: &Group) -> Arc<Group> {
     one.groups.leave(GROUP).await.unwrap();
     third.add_learner(NODES[0]).await.unwrap();
@@ -86,8 +91,7 @@ async fn one_replica_goes_on_and_those_of_the_old_epoch_are_fenced() {
         send(&third, 100).await;
     }
 
-    // The others come back, and are a majority of the old epoch. They get nothing from the third,
-    // nor it from them.
+    // The others return, and are a majority of the old epoch. No entry passes between the epochs.
     let (one, two) = tokio::join!(again(0, dirs[0].path()), again(1, dirs[1].path()));
     introduce(&[&one, &two, &three]);
     let (first, second) = tokio::join!(open(&one), open(&two));
@@ -108,14 +112,13 @@ async fn one_replica_goes_on_and_those_of_the_old_epoch_are_fenced() {
     assert_eq!((third.epoch(), messages(&third)), (Some(1), 9));
     assert!(third.is_ready_leader(), "an old leader has made it follow");
 
-    // One is told that the group goes on without it: it forgets what it has, and joins.
+    // The first node deletes its replica, and joins the new epoch.
     drop((first, second, old));
     let first = joins_again(&one, &third).await;
     send(&third, 100).await;
     caught_up(&first, &third, 10).await;
     assert_eq!(first.epoch(), Some(1));
-    // The other one still speaks in the old epoch, and hears that there is a new one as soon as
-    // somebody speaks to it.
+    // The second node is still in the old epoch. The new leader's first message supersedes it.
     third.add_learner(NODES[1]).await.unwrap();
     let second = two.groups.get(GROUP).unwrap();
     let epoch = tokio::time::timeout(TIMEOUT, second.superseded()).await;

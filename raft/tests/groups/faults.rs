@@ -1,4 +1,8 @@
-//! A replica that cannot go on says so; one that was closed does not.
+//! Tests how the end of a replica is reported, on a single node.
+//!
+//! A failed checkpoint store must stop the node, but a replica that was removed on purpose must
+//! not. In both cases, tasks that wait on the replica must be woken. A checkpoint that an
+//! interrupted removal has left behind must be found and removed.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -31,7 +35,7 @@ async fn a_failed_checkpoint_ends_the_node() {
     let fault = tokio::time::timeout(TIMEOUT, maintained).await.unwrap().unwrap_err();
     assert_eq!(fault.group, GroupId(1));
 
-    // The rest of the node finds out, too, and does not spin.
+    // Tasks that wait on the replica get an error, or stay pending without spinning.
     assert!(!failing.leadership().leads && !failing.leads_with_lease());
     assert!(other.leadership().leads);
     assert_eq!(failing.wait_applied(applied + 1).await, Err(ProposeError::Stopped));

@@ -1,4 +1,7 @@
-//! The real disk, with files whose reads wait until a test lets them go on.
+//! A test helper: the real disk, with a gate that blocks the reads of one directory.
+//!
+//! It lets a test stall a read for as long as it likes, and check that other work continues
+//! (`reads.rs`). It also records which files were dropped from the page cache (`cache.rs`).
 
 use std::any::Any;
 use std::io;
@@ -11,7 +14,7 @@ use raft::env::{Disk, DiskFile};
 
 use crate::groups::node::TIMEOUT;
 
-/// Stops reads of some files.
+/// The switch that blocks reads, shared between the test and its disk.
 #[derive(Default)]
 pub(crate) struct Gate {
     state: Mutex<State>,
@@ -22,35 +25,36 @@ pub(crate) struct Gate {
 struct State {
     /// The directory whose files cannot be read now.
     closed: Option<&'static str>,
-    /// Reads that stand before the gate.
+    /// The number of reads that are blocked.
     waiting: usize,
     /// Files that the page cache was told to drop parts of.
     uncached: Vec<PathBuf>,
 }
 
 impl Gate {
-    /// Reads of files in a directory of that name wait from now on.
+    /// Blocks all further reads of files under a directory with this name.
     pub(crate) fn close(&self, directory: &'static str) {
         self.state.lock().closed = Some(directory);
     }
 
-    /// They all go on.
+    /// Lets all reads continue.
     pub(crate) fn open(&self) {
         self.state.lock().closed = None;
         self.changed.notify_all();
     }
 
-    /// How many reads wait.
+    /// The number of reads that are blocked.
     pub(crate) fn waiting(&self) -> usize {
         self.state.lock().waiting
     }
 
-    /// Whether the page cache was told to drop something of a directory of that name.
+    /// Whether part of a file under a directory with this name was dropped from the page cache.
     pub(crate) fn has_uncached(&self, directory: &str) -> bool {
         self.state.lock().uncached.iter().any(|path| is_within(path, directory))
     }
 
-    /// Fails after a while, because a test whose only thread stands here could not open the gate.
+    /// Blocks while the gate is closed for `path`. It times out, because a test whose only thread
+    /// is blocked here could never open the gate.
     fn pass(&self, path: &Path) -> io::Result<()> {
         let is_closed = |state: &mut State| state.closed.is_some_and(|f| is_within(path, f));
         let mut state = self.state.lock();
@@ -68,7 +72,7 @@ fn is_within(path: &Path, directory: &str) -> bool {
     path.components().any(|part| part.as_os_str() == directory)
 }
 
-/// The disk behind the gate.
+/// The real disk, whose reads pass through a gate.
 pub(crate) struct GatedDisk(pub(crate) Arc<Gate>);
 
 struct GatedFile {

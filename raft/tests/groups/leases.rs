@@ -1,5 +1,7 @@
-//! A leader's lease holds although its followers are restarted, and it answers by it how far a
-//! reader must have applied.
+//! Tests that a leader's lease is safe to read by, on three nodes.
+//!
+//! Followers that restart must not elect a new leader while the old one still trusts its lease. A
+//! leader that is cut off may return a read index while its lease lasts, but not afterwards.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -13,7 +15,7 @@ use crate::groups::cluster::{NODES, Node, introduce, open, open_led, start, star
 use crate::groups::node::{TIMEOUT, configure, options, send};
 use crate::groups::simulated;
 
-/// Opens the group on three nodes and gives it messages. The first node leads it.
+/// Opens the group on three nodes with the first as its leader, and sends a message.
 async fn led_by_first(nodes: &[&Node; 3]) -> Arc<Group> {
     introduce(nodes);
     let [one, two, three] = nodes;
@@ -33,7 +35,7 @@ async fn followers_that_restart_elect_nobody_while_their_leader_counts_on_them()
     let leader = led_by_first(&[&one, &two, &three]).await;
     assert!(leader.leads_with_lease());
 
-    // They come back at once, at other addresses, and neither reaches the leader nor is reached.
+    // The followers restart at once at other addresses, so they are cut off from the leader.
     tokio::join!(stop(two), stop(three));
     let [two, three] = [1, 2].map(|at| start(NODES[at], dirs[at].path(), stores[at].clone()));
     let (two, three) = tokio::join!(two, three);
@@ -47,7 +49,7 @@ async fn followers_that_restart_elect_nobody_while_their_leader_counts_on_them()
                 return;
             }
             tokio::select! {
-                // Either may be the one.
+                // Either replica may win.
                 biased;
                 () = second.leadership_changed(at_second) => {}
                 () = third.leadership_changed(at_third) => {}
@@ -58,7 +60,7 @@ async fn followers_that_restart_elect_nobody_while_their_leader_counts_on_them()
     assert!(!leader.leads_with_lease(), "two lead at the same time");
 }
 
-/// Goes on when it is told to, in seconds.
+/// An uptime in seconds that only the test advances.
 #[derive(Default)]
 struct Held(AtomicU64);
 
@@ -80,7 +82,7 @@ async fn a_leader_answers_readers_by_its_lease_and_without_it_only_with_a_majori
     let (one, two, three) = tokio::join!(one, two, three);
     let leader = led_by_first(&[&one, &two, &three]).await;
 
-    // Nobody is left who could answer a round of heartbeats.
+    // No follower is left to answer a round of heartbeats.
     tokio::join!(stop(two), stop(three));
     let by_lease = tokio::time::timeout(TIMEOUT, leader.read_index_by_lease()).await;
     assert_eq!(by_lease.unwrap(), Ok(leader.progress().applied));

@@ -1,4 +1,8 @@
-//! A replica of a node that knows fewer levels than its group uses.
+//! Tests a rolling upgrade in which one node lacks a feature level that its group starts to use.
+//!
+//! That node would misread the new entries and diverge. So its replica must stop before the first
+//! of them, and be quarantined. After a restart with the newer version, it must resume and reach
+//! the same state as the others.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -18,7 +22,7 @@ use crate::groups::node::{TIMEOUT, configure, options, propose, send};
 use crate::groups::proxy::Proxy;
 use crate::groups::simulated;
 
-/// A node that acts as the next release.
+/// Starts a node that supports the next release's feature level.
 async fn start_next(node: NodeId, dir: &Path, store: Arc<MemoryStore>) -> Node {
     let env = Env { level: Level::NEXT, ..simulated::env() };
     start_in(env, node, dir, store, options()).await
@@ -60,10 +64,10 @@ async fn a_replica_stops_before_an_entry_that_its_node_does_not_know() {
     assert!(broken.reason.contains(&expected), "{}", broken.reason);
     assert_eq!(third.progress().applied, caught_up_to);
 
-    // With a newer binary it goes on where it stopped.
+    // With a newer version, the replica resumes where it stopped.
     drop(third);
     stop(three).await;
-    // As the end of its process would do.
+    // The exit of a real process would close its connections too.
     way.cut();
     let three = start_next(NODES[2], dirs[2].path(), store).await;
     introduce(&[&one, &two, &three]);

@@ -1,4 +1,8 @@
-//! Links between nodes when one of them begins a new life within the same process.
+//! Tests that nodes find each other when addresses change or are unknown.
+//!
+//! A follower restarts at a new address, a follower does not know its leader's address, and a stale
+//! address accepts connections but never answers. In each case the link must reach the right node
+//! (`src/peers/address_book.rs`).
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,7 +13,7 @@ use crate::groups::cluster::{NODES, caught_up, fill, introduce, open, open_led, 
 use crate::groups::node::{TICK, TIMEOUT, configure, send};
 use crate::groups::simulated;
 
-/// No process ends, and so nothing but the node itself closes the connections of its former life.
+/// The process does not exit here, so the stopped node itself must close its old connections.
 #[tokio::test(start_paused = true)]
 async fn a_follower_that_comes_back_at_another_address_is_reached_there() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
@@ -31,7 +35,7 @@ async fn a_follower_that_comes_back_at_another_address_is_reached_there() {
                 tokio::time::sleep(TICK).await;
             }
         };
-        // The log stays in use as long as anybody serves the groups of the former life.
+        // The WAL stays locked while any old stream still holds the stopped node's groups.
         tokio::time::timeout(TIMEOUT, discard_log).await.unwrap();
         three = start(NODES[2], dirs[2].path(), stores[2].clone()).await;
         introduce(&[&one, &two, &three]);
@@ -44,7 +48,7 @@ async fn a_follower_that_comes_back_at_another_address_is_reached_there() {
     }
 }
 
-/// A node that joins knows its seeds. The leader may be none of them.
+/// A joining node knows only its seeds, and the leader may not be one of them.
 #[tokio::test(start_paused = true)]
 async fn a_leader_whose_address_is_unknown_says_where_its_state_is_to_be_had() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
@@ -73,7 +77,7 @@ async fn a_leader_whose_address_is_unknown_says_where_its_state_is_to_be_had() {
     assert_eq!(three.peers.address(NODES[0]), Some(one.address.clone()));
 }
 
-/// Where a node was, something else may listen by now that takes every connection and says nothing.
+/// Another server may now listen at a node's old address, accept every connection and never answer.
 #[tokio::test(start_paused = true)]
 async fn a_link_gives_up_an_address_where_nobody_answers() {
     let dirs = [0, 1].map(|_| tempfile::tempdir().unwrap());

@@ -1,4 +1,8 @@
-//! Groups as a node runs them, most of them with this node as their only member.
+//! Tests of Raft groups as a node runs them, with a real WAL but without a catalog or services.
+//!
+//! `node.rs` sets up a single node, and `cluster` sets up three in simulated time (`simulated.rs`).
+//! `gate.rs`, `proxy.rs` and `store.rs` inject faults into the disk, the network and the store.
+//! Tests that plant bugs run only in debug builds.
 
 mod ahead;
 #[cfg(debug_assertions)]

@@ -1,4 +1,8 @@
-//! A group moves away from a node and back to it.
+//! Tests that a group can move away from a node and back to it safely.
+//!
+//! The node deletes its replica when it leaves, and so forgets its votes and acknowledgements. When
+//! the group returns, the new replica must stay closed until it has a snapshot that the leader has
+//! confirmed as the latest.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -16,8 +20,7 @@ async fn join(node: &Node) -> Result<Arc<Group>, OpenError> {
     node.groups.open(GROUP, MachineKind::Queue, &NODES, None, Origin::Joins).await
 }
 
-/// It has forgotten what it promised. A state that any replica could give might be older than what
-/// it helped to make durable.
+/// A follower's snapshot might lack entries that the returning node once helped to commit.
 #[tokio::test(start_paused = true)]
 async fn who_comes_back_waits_for_what_the_leader_has_confirmed() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
@@ -39,7 +42,7 @@ async fn who_comes_back_waits_for_what_the_leader_has_confirmed() {
     assert!(three.groups.on_disk().await.unwrap().is_empty(), "it kept something");
     caught_up(&second, &leader, 10).await;
 
-    // The follower has everything, and is not asked to vouch for it.
+    // Only the follower is reachable. It has all entries, but cannot confirm that.
     let [_, other] = [&one, &two].map(|node| node.address.clone());
     three.peers.set_address(NODES[0], "127.0.0.1:1");
     assert_eq!(three.peers.address(NODES[1]), Some(other));

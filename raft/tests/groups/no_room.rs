@@ -1,5 +1,9 @@
-//! A quarantined replica's log on a disk without space: it goes once others have all of it for
-//! certain, and not before.
+//! Tests that a quarantined replica's log is discarded if the disk has no space to evict it
+//! (`src/groups/discard_log.rs`).
+//!
+//! The log pins the WAL's segments, and would stall the node's other groups. But it must stay until
+//! a peer has applied a later entry, which proves that a majority has all of it. The replica must
+//! keep its vote, and later recover from a snapshot.
 
 use std::any::Any;
 use std::collections::BTreeSet;
@@ -26,11 +30,11 @@ use crate::groups::node::{TICK, TIMEOUT, configure, options, send};
 use crate::groups::simulated;
 
 const OTHER: GroupId = GroupId(6);
-/// What fills the log several times over.
+/// This many sends fill the WAL several times over.
 const SENDS: usize = 200;
 
-/// The real disk, which has no space for another file of the log or of a quarantine once it is told
-/// so.
+/// The real disk, with a switch that makes the creation of WAL and quarantine files fail for lack
+/// of space.
 #[derive(Clone, Default)]
 struct Filling(Arc<AtomicBool>);
 
@@ -65,7 +69,7 @@ impl Disk for Filling {
     }
 }
 
-/// Three nodes; the disk of the third fills up when it is told to.
+/// The storage of three nodes. The test can fill the third node's disk.
 struct Three {
     disk: Filling,
     dirs: [tempfile::TempDir; 3],
@@ -88,7 +92,7 @@ impl Three {
     }
 }
 
-/// A group of the third node alone.
+/// Opens a second group, whose only member is the third node.
 async fn open_other(groups: &Arc<Groups>) -> Arc<Group> {
     let origin =
         Origin::Bootstrap(InitialMembers { members: BTreeSet::from([NODES[2]]), first: true });
@@ -106,11 +110,12 @@ async fn open_other(groups: &Arc<Groups>) -> Arc<Group> {
     group
 }
 
-/// Sends to the other group until the quarantined replica's log is gone, and then as much again.
+/// Sends to the other group until the quarantined replica's log is discarded. Then checks that many
+/// more sends succeed.
 async fn makes_way(third: &Node, log: &GroupLog, other: &Group) {
     let discard_log = async {
-        // A node that is slow to say how far it has got is asked again at the next look. What the
-        // other group lets go is space, too, until it is used again.
+        // A peer that answers too slowly is queried again in the next pass. The other group's
+        // purges also free space, so the sends must go on.
         while !log.range().is_empty() {
             send(other, 1_000).await;
             third.groups.wal().tick().unwrap();
@@ -126,8 +131,8 @@ async fn makes_way(third: &Node, log: &GroupLog, other: &Group) {
     }
 }
 
-/// The replica without a log keeps its vote. It does not open before it has fetched another
-/// replica's state.
+/// Restarts the third node. Its replica must still have its vote, and must not open before it has
+/// fetched a snapshot.
 async fn comes_back(three: &Three, others: [&Node; 2], vote: Option<Bytes>, leader: &Group) {
     let third = three.third().await;
     assert_eq!(third.groups.wal().group(GROUP).vote(), vote);
@@ -181,7 +186,7 @@ async fn a_disk_without_space_costs_a_quarantined_replica_its_log_once_others_we
     assert_eq!(third.groups.evicted_log_path(GROUP), None);
     assert_eq!(log.range(), had);
 
-    // The others go on. It makes way, and nothing else of the node waits for space.
+    // The other replicas advance, so the log is discarded and the node's other group can write.
     send(&leader, 1_000).await;
     makes_way(&third, &log, &other).await;
     let quarantine = third.groups.quarantine_of(GROUP).unwrap();
@@ -189,7 +194,7 @@ async fn a_disk_without_space_costs_a_quarantined_replica_its_log_once_others_we
     assert!(reason.contains("a reader panics") && reason.contains("had no space"), "{reason}");
     drop(other);
 
-    // What it acknowledged is with the others. An operator is told that it could not go on with it.
+    // Only the others now have what the replica acknowledged, so it reports those entries as lost.
     let lost = third.groups.assess(GROUP, MachineKind::Queue).await.unwrap();
     assert_eq!(lost, [raft::group::Loss::Checkpoint(0..had.end)]);
 

@@ -1,4 +1,7 @@
-//! A node's groups over a directory of their own.
+//! Helpers for all tests of groups: start a single node, open a queue, and send it commands.
+//!
+//! The options use tiny WAL segments and checkpoints, so a few kilobytes of messages cause purges
+//! and pressure on the WAL. A queue stands in for all kinds of state machine.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -23,10 +26,10 @@ use raft::wal::WalOptions;
 
 pub(crate) const ME: NodeId = NodeId(1);
 
-/// A failed test ends instead of waiting forever.
+/// The limit on any wait, so that a failing test ends instead of hanging.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(20);
 
-/// The pause between two looks at something that has no event.
+/// The polling interval for conditions that have no event.
 pub(crate) const TICK: Duration = Duration::from_millis(5);
 
 pub(crate) fn options() -> GroupsOptions {
@@ -47,7 +50,7 @@ pub(crate) fn start(dir: &Path, store: Arc<dyn Store>) -> Arc<Groups> {
     start_in(Env::real().unwrap(), dir, store, options())
 }
 
-/// The same in another world, or with other sizes.
+/// Like `start`, with another environment or other options.
 pub(crate) fn start_in(
     env: Env,
     dir: &Path,
@@ -78,7 +81,7 @@ pub(crate) async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
     group
 }
 
-/// What a command is answered.
+/// Proposes a command, and returns the queue's answer.
 pub(crate) async fn propose(group: &Group, op: QueueOp) -> QueueAnswer {
     let command = QueueCommand { invocation: Bytes::new(), op: Some(op) };
     let reply = group.propose(command.encode_to_vec().into()).await.unwrap();
@@ -86,7 +89,7 @@ pub(crate) async fn propose(group: &Group, op: QueueOp) -> QueueAnswer {
     reply.answer.expect("an answer")
 }
 
-/// Makes a queue of the group.
+/// Gives the queue its first settings.
 pub(crate) async fn configure(group: &Group) {
     let configure = Configure { version: 1, retention_ms: 3_600_000, ..Configure::default() };
     propose(group, QueueOp::Configure(configure)).await;
@@ -99,7 +102,7 @@ pub(crate) async fn send(group: &Group, bytes: usize) {
     assert!(matches!(answer, QueueAnswer::Sent(_)), "{answer:?}");
 }
 
-/// Sends a message that the machine may not cope with.
+/// Sends a message with this body, which may make the machine panic.
 pub(crate) async fn send_body(group: &Group, body: &'static [u8]) -> Result<(), ProposeError> {
     let entry = SendEntry { body: Bytes::from_static(body), ..SendEntry::default() };
     let command = QueueCommand {
@@ -110,19 +113,19 @@ pub(crate) async fn send_body(group: &Group, body: &'static [u8]) -> Result<(), 
     tokio::time::timeout(TIMEOUT, command).await.unwrap().map(drop)
 }
 
-/// How many messages it has.
+/// The number of visible messages now.
 pub(crate) fn messages(group: &Group) -> u64 {
     messages_at(group, group.replica().read(|machine| group.time(machine)))
 }
 
-/// How many it has at a time.
+/// The number of visible messages at `now`.
 pub(crate) fn messages_at(group: &Group, now: Millis) -> u64 {
     let visible =
         |machine: &Machine| machine.as_queue().map_or(0, |queue| queue.counts(now).visible);
     group.replica().read(visible)
 }
 
-/// Waits for something that has no event. `failure` says what is wrong if it does not come.
+/// Polls until `condition` holds. On a timeout, it panics with the message `failure`.
 pub(crate) async fn until(failure: &str, is_so: impl Fn() -> bool) {
     let waiting = async {
         while !is_so() {

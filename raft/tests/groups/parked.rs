@@ -1,4 +1,8 @@
-//! What a node knows of a parked replica.
+//! Tests that a node knows when a parked queue's delayed message is due, without opening the queue.
+//!
+//! A parked replica is closed, and only a summary of its messages stays in memory. The test parks a
+//! queue with one delayed message, and sets the clock by hand. If the node does not know the time,
+//! the answer must be "unknown" and not "no".
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -14,7 +18,7 @@ use crate::groups::node::{TIMEOUT, configure, open, options, propose, start_in};
 const BEGIN_MS: u64 = 1_000_000;
 const DELAY_MS: u64 = 900_000;
 
-/// A clock that is set by hand. At 0 it does not know the time.
+/// A clock that the test sets. The value 0 means that the node does not know the time.
 struct Hand(AtomicU64);
 
 impl Clock for Hand {

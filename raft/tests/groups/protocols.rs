@@ -1,4 +1,8 @@
-//! Which protocol a link speaks: a direct stream begins with `M`, and HTTP/2 with `P`.
+//! Tests the handshake of a link between two nodes, through a proxy that records each connection's
+//! first byte. A direct stream begins with `M`, and HTTP/2 with `P`.
+//!
+//! Nodes of different feature levels must connect by a direct stream. A link must stay down, and
+//! never fall back to HTTP/2, if the cluster or the node id is wrong or either node is too old.
 
 use std::sync::Arc;
 
@@ -18,7 +22,7 @@ fn env(level: Level) -> Env {
     Env { level, ..env }
 }
 
-/// A node that knows `level`, behind a proxy.
+/// Starts a node that supports `level`, behind a proxy.
 async fn callee(level: Level) -> (Node, Proxy, tempfile::TempDir) {
     let (dir, store) = (tempfile::tempdir().unwrap(), Arc::new(MemoryStore::default()));
     let node = start_in(env(level), NODES[1], dir.path(), store, options()).await;

@@ -1,4 +1,7 @@
-//! Stands between two nodes and cuts the way.
+//! A test helper: a proxy on the simulated network, which a test puts between two nodes.
+//!
+//! It can break connections, refuse new ones, and slow them down. It also counts the bytes in each
+//! direction, so a test can prove that data was sent only once.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -13,7 +16,7 @@ use tokio::sync::watch;
 
 use crate::groups::simulated;
 
-/// Passes bytes on to a node. Counts them, and those that come back.
+/// Forwards connections to one node, and counts the bytes in both directions.
 pub(crate) struct Proxy {
     pub(crate) address: String,
     came: Arc<AtomicU64>,
@@ -28,7 +31,7 @@ impl Proxy {
         Proxy::slow(target, Duration::ZERO).await
     }
 
-    /// Each byte to the node takes this long.
+    /// Starts a proxy that delays each byte to the target by `byte_time`.
     pub(crate) async fn slow(target: &str, byte_time: Duration) -> Proxy {
         let port = simulated::listen();
         let address = port.address.clone();
@@ -77,12 +80,12 @@ impl Proxy {
         self.first_bytes.lock().clone()
     }
 
-    /// Breaks all connections. New ones are made.
+    /// Breaks all current connections, but accepts new ones.
     pub(crate) fn cut(&self) {
         self.cuts.send_modify(|cuts| *cuts += 1);
     }
 
-    /// Breaks all connections, and makes no new ones until it is open again.
+    /// Breaks all connections, and refuses new ones until `open` is called.
     pub(crate) fn close(&self) {
         self.is_closed.store(true, Ordering::SeqCst);
         self.cut();
@@ -93,7 +96,7 @@ impl Proxy {
     }
 }
 
-/// What the connections of a proxy share.
+/// The counters and the delay that all connections of a proxy share.
 #[derive(Clone)]
 struct Way {
     came: Arc<AtomicU64>,

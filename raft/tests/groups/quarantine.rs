@@ -1,5 +1,9 @@
-//! A replica that cannot go on is quarantined: its data stays, and the node serves its other
-//! groups.
+//! Tests that a failed replica is quarantined: its data stays, and its node serves its other groups
+//! (`src/quarantine`).
+//!
+//! The tests cause a panic while an entry is applied, while a checkpoint is written, and while the
+//! state is read. They also report a file as unreadable. A quarantine must survive a restart, and
+//! no message may be missing once the cause is gone.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -62,8 +66,8 @@ async fn poison(leader: &Group, entry: SendEntry) -> Result<(), ProposeError> {
     tokio::time::timeout(TIMEOUT, command).await.unwrap().map(drop)
 }
 
-/// Looks after the faults of the nodes until `enough`: again whenever a replica applies something,
-/// or ends.
+/// Handles the nodes' faults until `enough` is true. It repeats whenever a replica applies an entry
+/// or stops.
 async fn tend_until(nodes: &[&Node], enough: impl Fn() -> bool) {
     let tended = async {
         loop {
@@ -75,16 +79,16 @@ async fn tend_until(nodes: &[&Node], enough: impl Fn() -> bool) {
             if enough() {
                 return;
             }
-            // One that is closed counts as changed, and is not looked at again.
+            // A closed replica counts as changed once, and is then no longer listed.
             let _ = select_all(applied.iter_mut().map(|applied| Box::pin(applied.changed()))).await;
         }
     };
     tokio::time::timeout(TIMEOUT, tended).await.unwrap();
 }
 
-/// Waits until a majority has quarantined the group because of the entry at index `at`. The last
-/// replica may never hear that the entry is committed: each leader breaks as soon as it knows. That
-/// replica waits before the entry. Says which nodes have a quarantine.
+/// Waits until a majority has quarantined the group because of the entry at index `at`. Returns
+/// which nodes have done so. The last replica may never learn that the entry is committed, because
+/// each leader fails as soon as it knows. That replica waits before the entry.
 async fn majority_quarantined(nodes: [&Node; 3], at: u64) -> [bool; 3] {
     let quarantined = || nodes.map(|node| node.groups.quarantine_of(GROUP).is_some());
     tend_until(&nodes, || quarantined().into_iter().filter(|is| *is).count() >= 2).await;
@@ -129,7 +133,7 @@ async fn a_poisoned_entry_stops_one_group_everywhere_and_nothing_else() {
     send(&other, 100).await;
     caught_up(&second, &other, 2).await;
 
-    // After a restart, the other group serves, and this one is not even tried.
+    // After a restart, the other group serves, and the quarantined replicas stay closed.
     drop((leader, other, first, second, third));
     for node in [one, two, three] {
         stop(node).await;
@@ -147,16 +151,16 @@ async fn a_poisoned_entry_stops_one_group_everywhere_and_nothing_else() {
     let other = leader_of([&other, &second, &third]).await;
     assert_eq!(messages(&other), 2);
 
-    // A retry changes nothing as long as the program is the same.
+    // A retry fails again while the bug is still there.
     let retried = [&one, &two, &three].map(|node| node.groups.retry(GROUP, false).is_some());
     assert_eq!(retried, quarantined);
     let _opened = tokio::join!(open(&one), open(&two), open(&three));
     majority_quarantined([&one, &two, &three], at).await;
 
-    // With a program that can apply the entry, nothing is missing.
+    // Once the bug is gone, no message is missing.
     plant(None);
     for node in [&one, &two, &three] {
-        // The third one may have broken since.
+        // The third replica may have failed in the meantime.
         node.groups.handle_faults().await.unwrap();
         node.groups.retry(GROUP, false);
     }
@@ -193,7 +197,7 @@ async fn a_replica_whose_files_cannot_be_read_gets_anothers_state_and_deletes_no
     send(&leader, 1_000).await;
     sent += 1;
 
-    // As long as nobody gives it a state, what it has stays, also over a restart.
+    // Until a peer provides a snapshot, the replica stays quarantined, even across a restart.
     let store = Arc::new(MemoryStore::default());
     stop(three).await;
     let three = start(NODES[2], dirs[2].path(), store).await;
@@ -219,7 +223,8 @@ async fn a_panic_while_a_checkpoint_is_written_or_the_state_is_read_concerns_one
         configure(group).await;
         send(group, 100).await;
     }
-    // No client can: names of message groups have 128 characters at most. But a peer could.
+    // This group name makes the checkpoint panic. A client is limited to 128 characters, but a peer
+    // is not.
     let entry = SendEntry { group: "x".repeat(70_000), ..SendEntry::default() };
     poison(&written, entry).await.unwrap();
     written.checkpoint().await.unwrap();

@@ -1,5 +1,8 @@
-//! A group with nothing new needs no heartbeats and no timers of its own. It keeps its leader, and
-//! its leader's lease, and gets another one when the leader's node is gone.
+//! Tests that an idle group is safe without Raft heartbeats of its own (`src/group/quiescence.rs`).
+//!
+//! The heartbeats between three nodes must keep the leader and its lease, and the followers must
+//! elect a new leader when its node stops. A leadership transfer must not cause a rival campaign. A
+//! leader that was cut off must not regain its lease from node heartbeats alone.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -35,7 +38,7 @@ async fn a_quiet_group_keeps_its_leader_takes_entries_and_gets_over_the_end_of_a
         until("the group does not get quiet", all_quiet).await;
         let first = leader(&groups).unwrap();
         let (me, term, lease) = (first.me(), first.leadership().term, first.lease());
-        // Heartbeats of the group could not have kept the lease.
+        // The group stays quiet for longer than a lease, so only node heartbeats can renew it.
         let slept = tokio::time::Instant::now();
         while slept.elapsed() < lease * 3 / 2 {
             assert!(first.leads_with_lease(), "round {round}: the lease has run out");
@@ -62,7 +65,7 @@ async fn a_quiet_group_keeps_its_leader_takes_entries_and_gets_over_the_end_of_a
 async fn no_replica_campaigns_against_a_chosen_successor() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let started = [0, 1, 2].map(|at| {
-        // Replicas look for a leader several times while a vote is written.
+        // The slow disk makes replicas check for a leader several times while a vote is written.
         let mut env = simulated::env();
         env.workers = Arc::new(SlowWorkers(Duration::from_millis(300)));
         let store = Arc::new(MemoryStore::default());
@@ -91,7 +94,7 @@ pub(crate) async fn make_lead(group: &Group, others: &[Arc<Group>]) {
     let led = async {
         while !group.leads_with_lease() {
             if let Some(elected) = leader(others) {
-                // Where it is rejected, the next round asks again.
+                // If the transfer fails, the next round retries.
                 drop(elected.hand_over(group.me()).await);
             }
             tokio::time::sleep(Duration::from_millis(5)).await;
@@ -101,8 +104,8 @@ pub(crate) async fn make_lead(group: &Group, others: &[Arc<Group>]) {
     assert!(led.is_ok(), "the first node does not lead");
 }
 
-/// Cuts the leader of a quiet group off until another one is elected. Then it reaches the others
-/// again, but they do not reach it. Says whether it ever has a lease from then on.
+/// Cuts off the leader of a quiet group until another is elected. Then lets it call the others
+/// again, while they cannot call it. Returns whether it ever has a lease from then on.
 async fn old_leader_has_a_lease() -> bool {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
@@ -142,7 +145,7 @@ async fn a_lease_does_not_outlast_the_epoch_that_followers_gave_it_in() {
     assert!(!old_leader_has_a_lease().await);
 }
 
-/// The test above can see it.
+/// Plants the bug, to prove that the test above would catch it.
 #[cfg(debug_assertions)]
 #[tokio::test(start_paused = true)]
 async fn a_leader_that_ignores_epochs_is_found_out() {

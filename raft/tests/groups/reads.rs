@@ -1,5 +1,8 @@
-//! A disk whose reads stand still keeps nobody waiting who needs nothing from it. The runtime of
-//! these tests has one thread.
+//! Tests that a stalled disk read delays only the callers that need its data.
+//!
+//! A gate (`gate.rs`) blocks the reads of payload files or of the WAL. Sends and reads from memory
+//! must still finish. The runtime has one thread, so a read that blocked a runtime thread would
+//! hang the test.
 
 use std::sync::Arc;
 
@@ -18,7 +21,7 @@ use raft::wal::{Wal, WalOptions};
 use crate::groups::gate::{Gate, GatedDisk};
 use crate::groups::node::{TIMEOUT, configure, open, options, propose, send, start_in, until};
 
-/// Every payload of a checkpoint goes into a file, and leaves memory.
+/// Options with which a checkpoint moves every payload from memory to a file.
 fn all_in_files() -> GroupsOptions {
     GroupsOptions {
         blobs: BlobOptions { bytes_min: 1, front: 0, ..BlobOptions::default() },
@@ -66,7 +69,7 @@ async fn a_read_that_stands_still_stops_neither_other_groups_nor_its_own() {
         in_time(send(&other, 10)).await;
         in_time(send(&slow, 10)).await;
     }
-    // Some leave, wherever their reply is by now.
+    // Four callers leave, at whatever stage their replies are.
     let (gone, stay) = receives.split_at(4);
     gone.iter().for_each(|receive| receive.abort());
     until("a receive goes on", || gone.iter().all(|receive| receive.is_finished())).await;

@@ -1,4 +1,9 @@
-//! Damaged payload files of a queue on three nodes.
+//! Tests the repair of damaged payload files while the replicas run (`src/groups/repair.rs`).
+//!
+//! Three nodes write eight messages to one file each, and the tests flip bits in it or delete it.
+//! Any read, including the scrubber's, must trigger a repair from a peer. Without a good copy, only
+//! the reads of that payload may fail. A replica that has lost a file may close only if its group
+//! can spare it.
 
 use std::fs;
 use std::path::PathBuf;
@@ -32,7 +37,8 @@ fn body(sequence: u64) -> String {
 }
 
 impl Cluster {
-    /// Each node has all messages in one chunk. They differ only in their ids and one byte.
+    /// Starts three nodes that each have all messages in one chunk. The messages differ only in
+    /// their ids and one byte.
     async fn start() -> Cluster {
         let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
         let blobs = BlobOptions { bytes_min: 1, front: 0, ..BlobOptions::default() };

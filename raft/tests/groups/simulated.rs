@@ -1,4 +1,5 @@
-//! An environment for tests with paused time. Only the disk is real.
+//! A test helper: an environment for several nodes with paused time, in which only the disk is
+//! real.
 //!
 //! Connections are pipes in memory and workers are tasks, so nothing happens outside the test's
 //! runtime. Time then advances only while every task waits for a timer. A slow or stalled machine
@@ -22,7 +23,7 @@ const START_MS: u64 = 1_800_000_000_000;
 /// Bytes that a connection buffers in each direction.
 const BUFFER_BYTES: usize = 64 << 10;
 
-// Each test has a thread of its own, so its nodes share these with no other test.
+// Each test runs on its own thread, so its nodes share these with no other test.
 thread_local! {
     static START: Instant = Instant::now();
     /// The listeners, by port.
@@ -51,7 +52,7 @@ pub(crate) fn listen() -> Port {
     Port { address: format!("simulated:{port}"), connections: Mutex::new(connections) }
 }
 
-/// Connects to a [`Port`].
+/// Connects to a [`SimulatedPort`].
 pub(crate) fn connect(address: &str) -> io::Result<DuplexStream> {
     let port = address.strip_prefix("simulated:");
     let port = port.and_then(|port| port.parse::<usize>().ok());
@@ -108,7 +109,7 @@ impl Net for Simulated {
     }
 }
 
-/// Workers whose every step takes this long, as a write to the log does on a slow disk.
+/// Background workers with a delay before each step, which simulates a slow disk under the WAL.
 pub(crate) struct SlowWorkers(pub(crate) Duration);
 
 impl Workers for SlowWorkers {

@@ -1,4 +1,8 @@
-//! The log's segments come back, whatever the groups do.
+//! Tests that the WAL of a single node stays bounded (`src/group/log_compaction.rs`).
+//!
+//! All groups share its segments, so a quiet group must not pin those that a busy group fills.
+//! Compaction must go by bytes, without a checkpoint for every few entries. A command that is too
+//! large to replicate must never enter the log.
 
 use std::sync::Arc;
 
@@ -38,10 +42,10 @@ async fn a_quiet_group_does_not_hold_the_log_of_a_busy_one() {
             worst = worst.max(groups.wal().stats().live_segments);
         }
     }
-    // 400 kB were written to segments of 16 kB, of which 4 may be in use without further ado.
+    // 400 kB were written to segments of 16 kB, with a budget of 4 segments.
     assert!(worst <= 10, "{worst} segments, {:?} {:?}", quiet.progress(), busy.progress());
 
-    // What went out of the log is in the checkpoints.
+    // After a restart, the checkpoints provide everything that was purged.
     groups.shutdown().await;
     groups.wal().close().await.unwrap();
     drop((groups, quiet, busy));
@@ -67,10 +71,10 @@ async fn large_entries_do_not_stay_and_do_not_cause_one_checkpoint_after_the_oth
         send(&group, 1).await;
         groups.limit_log().await;
     }
-    // The number of entries that openraft keeps is never reached here; their bytes are too many.
+    // A limit on the number of entries would keep all of these, but the limit on bytes does not.
     let bytes = groups.wal().bytes_since_purge(group.id());
     assert!(bytes <= 40 << 10, "{bytes} bytes, {:?}", group.progress());
-    // 16 kB are worth a checkpoint, and 80 kB and 200 small entries were written.
+    // A checkpoint is due every 16 kB, and 80 kB and 200 small entries were written.
     let checkpoints = store.writes();
     assert!((2..=8).contains(&checkpoints), "{checkpoints} checkpoints");
 }

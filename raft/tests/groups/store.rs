@@ -1,4 +1,7 @@
-//! A store in memory that counts what it is given, and fails when it is told to.
+//! A test helper: a checkpoint store in memory that counts its writes, and fails on demand.
+//!
+//! `space.rs` uses it to check how often groups write checkpoints. `faults.rs` uses it to check
+//! that a failed store stops the node.
 
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 
@@ -20,7 +23,7 @@ impl Scripted {
         self.writes.load(Ordering::SeqCst)
     }
 
-    /// Every write fails from now on.
+    /// Makes all further writes fail.
     pub(crate) fn fail(&self) {
         self.fails.store(true, Ordering::SeqCst);
     }

@@ -1,4 +1,8 @@
-//! A busy group sends entries at once only to a majority. The spare can take over at any time.
+//! Tests thrifty replication: a busy group sends each entry at once only to a majority.
+//!
+//! The remaining follower is the *spare*, and gets several entries together, which saves syncs. The
+//! tests count the followers' syncs to find it. They then stop the other follower under load. The
+//! spare must take its place, and end with all messages.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,7 +19,7 @@ const BATCHES: u64 = 50;
 /// A gap between batches that is too long for a group to count as busy.
 const IDLE: Duration = Duration::from_millis(50);
 
-/// Gives the group small batches, one after the other.
+/// Sends small batches without a pause, and returns the number of messages.
 async fn keep_busy(leader: &Group, callers: u64) -> u64 {
     for _ in 0..BATCHES {
         let batch = join_all((0..callers).map(|_| send(leader, 100)));

@@ -1,4 +1,8 @@
-//! Workers look only at the replicas that were updated.
+//! Tests that periodic workers are given exactly the replicas that changed
+//! (`src/groups/updates.rs`).
+//!
+//! Each worker must see each update once, and must not see quiet replicas. A failure must count as
+//! an update, so that the maintenance task quarantines even a quiet replica promptly.
 
 use std::sync::Arc;
 
@@ -9,7 +13,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::groups::node::{configure, open, send, start, until};
 
-/// The open and the closed groups of the next look.
+/// Returns the ids of the open and of the closed groups in the worker's next pass.
 fn look(updates: &mut Updates, groups: &Groups) -> (Vec<u64>, Vec<u64>) {
     let look = updates.look(groups);
     let open = look.open.iter().map(|group| group.id().0);
@@ -44,7 +48,7 @@ async fn each_worker_sees_each_update_once_and_no_quiet_replica() {
     assert_eq!(look(&mut first, &groups), (vec![1, 3], vec![]));
 }
 
-/// The wait is shorter than the time between two looks at all replicas.
+/// The second replica breaks after the first pass, which visits all replicas in any case.
 #[tokio::test]
 async fn a_quiet_replica_is_quarantined_when_it_breaks() {
     let dir = tempfile::tempdir().unwrap();

@@ -1,5 +1,8 @@
-//! Replicas compare their states, in several slices. That one which differs is found is shown with
-//! real nodes, in `node/tests/cluster/recovery/verify.rs`.
+//! Tests that verification finds three identical replicas equal (`src/group/verify`).
+//!
+//! The state is large enough for several slices, and each replica must compare all of them with the
+//! leader's digests. `node/tests/cluster/recovery/verify.rs` shows on real nodes that a diverged
+//! replica is detected.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -10,11 +13,12 @@ use raft::store::MemoryStore;
 use crate::groups::cluster::{NODES, Node, caught_up, introduce, open_led, start};
 use crate::groups::node::{TIMEOUT, configure, send};
 
-/// Of at most four slices: a replica whose disk is slow leaves out the fifth that waits.
+/// With bodies of `BODY` bytes, this many messages fill three or four slices.
 const MESSAGES: u64 = 90;
 const BODY: usize = 10_000;
 
-/// Waits until a replica has compared as many slices as a pass had. Returns what differs.
+/// Waits until a replica has compared all slices of a pass. Returns the difference, if it found
+/// one.
 async fn compared(group: &Group, pass: Pass) -> Option<String> {
     let compared = group.wait_for_verification(|seen| {
         seen.pass == pass.pass && seen.equal + seen.unequal == pass.slices

@@ -1,4 +1,8 @@
-//! Workers hear of what is left to do from the entry that leaves it.
+//! Tests that an entry that creates work for a background worker also wakes that worker.
+//!
+//! Workers sleep on a listener instead of polling all groups (`src/groups/listener.rs`). A dead
+//! letter in the outbox, new settings and a new leader must each wake it, and an ordinary send must
+//! not.
 
 use std::sync::Arc;
 

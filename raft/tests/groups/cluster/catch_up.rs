@@ -1,4 +1,8 @@
-//! A follower behind the purged log gets only the payloads that it lacks.
+//! Tests that a snapshot sends only the payloads that its receiver lacks.
+//!
+//! A follower has 55 messages, stops, and misses 40 more while the others purge their logs. When it
+//! returns, the bytes sent must be close to those of the 40. That must also hold if its disk is
+//! short of space at first, or if the leader changes during the transfer.
 
 use std::sync::Arc;
 
@@ -21,7 +25,7 @@ const MESSAGE_BYTES: u64 = 20_000;
 const HELD_BYTES: u64 = 55 * MESSAGE_BYTES;
 const MISSED_BYTES: u64 = 40 * MESSAGE_BYTES;
 
-/// Three nodes. The third has just come back.
+/// Three nodes, of which the third has just returned and is behind the purged log.
 struct Behind {
     nodes: [Node; 3],
     groups: [Arc<Group>; 3],

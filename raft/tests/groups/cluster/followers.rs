@@ -1,4 +1,8 @@
-//! A follower that lost its state, or fell behind the purged log.
+//! Tests that a follower recovers when the log alone cannot bring it up to date.
+//!
+//! One of three nodes is restarted without its checkpoint, after the leader has purged the entries
+//! that it needs, or from an older copy of its disk. Each time it must end with all messages. The
+//! last test breaks the connection during a slow snapshot, which must resume and not start over.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -28,7 +32,7 @@ async fn a_follower_gets_its_state_back_after_its_loss_and_after_a_long_absence(
     drop(third);
     stop(three).await;
 
-    // Its checkpoint is lost, and at first it knows nobody: it stays closed and holds nobody up.
+    // The node has lost its checkpoint, and knows no peer yet. Its replica must stay closed.
     let store = Arc::new(MemoryStore::default());
     let three = start(NODES[2], dirs[2].path(), store.clone()).await;
     assert!(matches!(open(&three).await, Err(OpenError::NoState(GROUP))));
@@ -37,7 +41,7 @@ async fn a_follower_gets_its_state_back_after_its_loss_and_after_a_long_absence(
     let third = open(&three).await.unwrap();
     caught_up(&third, &leader, sent).await;
 
-    // Meanwhile the others let go of what it needs: the leader sends the whole state.
+    // The others purge the entries that the node needs, so the leader sends a snapshot.
     let missed = third.progress().last;
     drop(third);
     stop(three).await;
@@ -52,7 +56,7 @@ async fn a_follower_gets_its_state_back_after_its_loss_and_after_a_long_absence(
     }
 }
 
-/// A copy of a directory whose files nobody writes.
+/// Copies a directory whose files are not being written.
 fn copy(from: &Path) -> tempfile::TempDir {
     fn into(from: &Path, to: &Path) {
         std::fs::create_dir_all(to).unwrap();
@@ -85,7 +89,7 @@ async fn a_follower_that_lost_what_it_had_acknowledged_is_told_of_and_gets_it_ag
     caught_up(&third, &leader, 1).await;
     drop(third);
     stop(three).await;
-    // As the end of its process would do.
+    // The exit of a real process would close its connections too.
     way.cut();
     let before = copy(dirs[2].path());
 
@@ -107,11 +111,11 @@ async fn a_follower_that_lost_what_it_had_acknowledged_is_told_of_and_gets_it_ag
     tokio::time::timeout(TIMEOUT, acknowledged).await.unwrap();
     drop(third);
     stop(three).await;
-    // As the end of its process would do.
+    // The exit of a real process would close its connections too.
     way.cut();
     assert_eq!(one.groups.followers_reverted(), 0);
 
-    // Its disk is what it was before.
+    // The node restarts from the older copy of its disk.
     let three = start(NODES[2], before.path(), Arc::new(MemoryStore::default())).await;
     introduce(&[&one, &two, &three]);
     let way = Proxy::to(&three.address).await;
@@ -126,15 +130,16 @@ async fn a_follower_that_lost_what_it_had_acknowledged_is_told_of_and_gets_it_ag
     }
 }
 
-/// What the leader may send of states, in bytes a second.
+/// The rate limit on snapshots, in bytes per second.
 const SLOW: u64 = 2 << 20;
-/// What the state has, at least.
+/// The minimum size of the state that is sent.
 const STATE_BYTES: u64 = 4 << 20;
 
 fn slow() -> GroupsOptions {
     GroupsOptions {
         snapshots: SnapshotOptions { bytes_per_second: SLOW, ..SnapshotOptions::default() },
-        // A log with twice its budget drops what follows the state. Then a second state is sent.
+        // At twice its budget, the WAL would purge the entries after the snapshot, and force a
+        // second one.
         wal: WalOptions { live_segments_budget: 256, ..options().wal },
         ..options()
     }
@@ -170,11 +175,11 @@ async fn a_state_is_sent_slowly_and_goes_on_where_it_broke_off_while_the_group_w
     let mut sent = purge_past(&leader, missed, &one, &two).await;
     let state_bytes = sent * 10_000;
 
-    // It comes back, and reaches the leader by a way that breaks twice.
+    // The node returns, and reaches the leader through a proxy that breaks the connection twice.
     let term = leader.leadership().term;
     let three = start(NODES[2], dirs[2].path(), Arc::new(MemoryStore::default())).await;
     introduce(&[&one, &two, &three]);
-    // As the end of its process would do.
+    // The exit of a real process would close its connections too.
     old_way.cut();
     let proxy = Proxy::to(&one.address).await;
     three.peers.set_address(NODES[0], &proxy.address);
@@ -189,21 +194,21 @@ async fn a_state_is_sent_slowly_and_goes_on_where_it_broke_off_while_the_group_w
         }
         // The load is a tenth of the transfer.
         let bytes = (proxy.came() / 10).saturating_sub(meanwhile).max(2_000);
-        // The log lets go of what it may, which is more than what openraft was told that the
-        // follower has.
+        // The leader purges as much as it may, which is beyond the snapshot that openraft was told
+        // about.
         send(&leader, usize::try_from(bytes).unwrap()).await;
         sent += 1;
         meanwhile += bytes;
         one.groups.limit_log().await;
         two.groups.limit_log().await;
-        // Paces the load, below what the state is sent with. Nothing is waited for here.
+        // This sleep only keeps the load below the snapshot's rate. It waits for no event.
         tokio::time::sleep(std::time::Duration::from_millis(5)).await;
     }
     assert!(cuts.is_empty());
     assert!(meanwhile > 10 * options().checkpoint_bytes);
     caught_up(&third, &leader, sent).await;
     assert_eq!(leader.leadership().term, term);
-    // What comes twice is no more than what was on its way, and what the log has after the state.
+    // Only the chunks in flight at a break, and the entries after the snapshot, may be sent twice.
     let came = proxy.came();
     assert_eq!(three.groups.checkpoints().installed, 1, "{came} bytes came");
     assert!(came < (state_bytes + meanwhile) * 5 / 4, "{came} bytes came");

@@ -1,4 +1,8 @@
-//! Three nodes in simulated time. Their tests must start with time paused: see `simulated`.
+//! A fixture of three nodes that share one queue group, and the tests of catching up that use it.
+//!
+//! Each node has the real WAL, transport and Raft, but no catalog or services. The network and the
+//! clock are simulated, so tests must start with time paused (`simulated.rs`). A test typically
+//! calls `start`, `connect_all` and `open_led`, and then stops or disturbs a node.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -28,7 +32,7 @@ mod slow_link;
 pub(crate) const GROUP: GroupId = GroupId(5);
 pub(crate) const NODES: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
 
-/// The first leader stays leader while its followers restart.
+/// Long election timeouts, so that the first leader stays leader while its followers restart.
 const PATIENT: Timing =
     Timing { heartbeat_ms: 100, election_min_ms: 2_000, election_max_ms: 4_000 };
 
@@ -39,6 +43,7 @@ pub(crate) struct Node {
     _serving: DropGuard,
 }
 
+/// The node's side of the transport. It serves Raft, parking and heartbeats, and stubs the rest.
 struct Replicas(Arc<Groups>);
 
 impl PeerService for Replicas {
@@ -113,6 +118,7 @@ pub(crate) async fn start_in(
     Node { groups, peers, address, _serving: stop.drop_guard() }
 }
 
+/// Gives each node the addresses of all others.
 pub(crate) fn introduce(nodes: &[&Node]) {
     for node in nodes {
         for other in nodes {
@@ -131,7 +137,7 @@ pub(crate) async fn open(node: &Node) -> Result<Arc<Group>, OpenError> {
                 tokio::time::sleep(Duration::from_millis(1)).await;
             }
         };
-        // Some may be closed for good.
+        // Some nodes may never be reachable.
         let _ = tokio::time::timeout(Duration::from_millis(500), connected).await;
     }
     node.groups.open(GROUP, MachineKind::Queue, &NODES, None, Origin::Bootstrap(initial)).await
@@ -145,13 +151,13 @@ pub(crate) async fn open_led(nodes: [&Node; 3]) -> [Arc<Group>; 3] {
     groups
 }
 
-/// Ends a node as a crash would, but in order, so that its directory can be opened again.
+/// Stops a node without a checkpoint, and closes its WAL so that the directory can be opened again.
 pub(crate) async fn stop(node: Node) {
     node.groups.shutdown().await;
     node.groups.wal().close().await.unwrap();
 }
 
-/// Sends until `purged` says that enough of the logs is gone.
+/// Sends messages and compacts the logs until `purged` is true. Returns the number of messages.
 pub(crate) async fn fill(leader: &Group, nodes: &[&Node], purged: impl Fn() -> bool) -> u64 {
     let mut sent = 0;
     while !purged() {
@@ -165,6 +171,7 @@ pub(crate) async fn fill(leader: &Group, nodes: &[&Node], purged: impl Fn() -> b
     sent
 }
 
+/// Waits until `group` has applied as much as `leader`, and asserts that it has `sent` messages.
 pub(crate) async fn caught_up(group: &Group, leader: &Group, sent: u64) {
     let caught_up = group.wait_applied(leader.progress().applied);
     tokio::time::timeout(TIMEOUT, caught_up).await.unwrap().unwrap();

@@ -1,4 +1,8 @@
-//! Parking on nodes that are slow to close their replicas.
+//! Tests that a leader that is being parked does not report a lost majority.
+//!
+//! A leader stops its heartbeats while the replicas of its idle group close, so its lease may
+//! expire if closing is slow. The test never grants the request to close the leader. `is_confirmed`
+//! must then return `None`, and not `Some(false)`.
 
 use std::sync::Arc;
 
@@ -17,7 +21,7 @@ async fn a_leader_that_waits_to_be_parked_does_not_seem_to_lack_a_majority() {
     configure(&leader).await;
     let mut replica_requests = one.groups.replica_requests().unwrap();
     let parking = async {
-        // The first attempts only have checkpoints written.
+        // The first attempts only start the checkpoints.
         while !one.groups.park(&leader).await {
             tokio::time::sleep(leader.lease() / 100).await;
         }

@@ -1,4 +1,8 @@
-//! A follower whose memory is full of cached replies.
+//! Tests that a follower whose memory is full of cached replies can recover.
+//!
+//! A leader withholds entries from a full follower, but only entries drop expired replies. Without
+//! an exception, the follower would stay full for ever (`src/group/backpressure.rs`). The test
+//! caches 3,000 replies, reports the follower as full, and lets the replies expire.
 
 use std::sync::Arc;
 use std::time::Duration;

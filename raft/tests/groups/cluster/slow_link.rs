@@ -1,4 +1,8 @@
-//! Followers behind a slow network.
+//! Tests replication of a 9 MiB entry through a proxy that slows one follower's connection.
+//!
+//! The append's timeout must grow with its size, or the leader would resend the entry again and
+//! again. Heartbeats of other groups must overtake the entry on the control link, or their leaders
+//! would lose their leases.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -14,7 +18,7 @@ use crate::groups::node::{TIMEOUT, configure, send, until};
 use crate::groups::proxy::Proxy;
 
 const ENTRY_BYTES: usize = 9 << 20;
-/// The entry takes 4.7 s, and an empty append may take 3 s.
+/// At this speed the entry takes 4.7 seconds, while the timeout of an empty append is 3 seconds.
 const BYTE_TIME: Duration = Duration::from_nanos(500);
 
 #[tokio::test(start_paused = true)]
@@ -33,7 +37,7 @@ async fn a_large_entry_is_sent_once_over_a_slow_link() {
     until("a follower lags", || leader.lags().iter().all(|(_, lag)| *lag == Some(0))).await;
     send(&leader, ENTRY_BYTES).await;
     caught_up(&third, &leader, 1).await;
-    // A second copy would be on its way before this.
+    // A second copy of the large entry would be sent before this one.
     send(&leader, 10).await;
     caught_up(&third, &leader, 2).await;
     assert_eq!(way.went() / ENTRY_BYTES as u64, 1, "{} bytes were sent", way.went());
@@ -41,7 +45,7 @@ async fn a_large_entry_is_sent_once_over_a_slow_link() {
 
 #[tokio::test(start_paused = true)]
 async fn heartbeats_of_a_group_do_not_wait_behind_the_entries_of_another() {
-    // Longer than a test waits for anything.
+    // The large entry takes longer than any timeout of the test.
     let byte_time = 4 * TIMEOUT / ENTRY_BYTES as u32;
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
