@@ -1,11 +1,12 @@
-//! Indexes messages by age, to find the oldest and count the expired ones.
+//! Indexes a partition's messages by age, so that retention can find and count the expired ones.
 //!
-//! Sent messages arrive in age order. A message from another queue keeps its send time, so it may
-//! be older than its predecessors: it is *late*. Replicas may differ in which messages count as
-//! late, but merging both lists gives the same order everywhere.
+//! Sequence order is normally age order. But a message from another queue keeps its send time, and
+//! may be older than its predecessors. Such a message is *late*, and goes into a separate set.
+//! Replicas may differ in which messages are late, but merging both lists gives one order
+//! everywhere.
 //!
-//! Messages are counted in blocks, so a count costs one step per block. Messages in the outbox
-//! never expire and are not indexed.
+//! Messages are counted in blocks, so a count costs one step per block and not per message.
+//! Messages in the outbox never expire and are not indexed.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -15,24 +16,24 @@ use raft_types::Millis;
 use super::sequences::split;
 use crate::base::message::{At, MessageState};
 
-/// Sequences of a block.
+/// The number of consecutive sequences that share a block.
 const BLOCK: u64 = 256;
-/// Milliseconds of a block of late messages.
+/// The time span of one block of late messages.
 const LATE_BLOCK_MS: u64 = 1_024;
 
-/// All messages except those in the outbox.
+/// The age index of all messages except those in the outbox.
 #[derive(Default)]
 pub(super) struct Ages {
     newest: Millis,
-    /// Messages in the order of their age, by sequence divided by the size of a block.
+    /// Counts of the messages that are not late, keyed by `sequence / BLOCK`.
     blocks: BTreeMap<u64, Block>,
-    /// The late messages.
+    /// The send time and sequence of each late message.
     late: BTreeSet<(Millis, u64)>,
-    /// Counts of late messages, by time divided by a block's span.
+    /// Counts of late messages, keyed by `sent / LATE_BLOCK_MS`.
     late_blocks: BTreeMap<u64, StateCounts>,
 }
 
-/// A block of neighbouring messages.
+/// The counts for one range of sequences.
 #[derive(Default)]
 struct Block {
     /// Send time of this block's newest message.
@@ -49,14 +50,14 @@ pub(super) struct StateCounts {
 }
 
 impl Ages {
-    /// Adds a message with the highest sequence so far. Returns whether it is late.
+    /// Records the send time of a new message, and returns whether the message is late.
     pub(super) fn arrives(&mut self, sent: Millis) -> bool {
         let is_late = sent < self.newest;
         self.newest = self.newest.max(sent);
         is_late
     }
 
-    /// A message that was sent before this time would be late.
+    /// Returns the latest send time so far. A new message that is older is late.
     pub(super) fn newest(&self) -> Millis {
         self.newest
     }
@@ -116,7 +117,7 @@ impl Ages {
         }
     }
 
-    /// The counts of a message's block.
+    /// Returns the counts of the block that contains a message.
     fn states(&mut self, at: At) -> Option<&mut StateCounts> {
         match at.is_late {
             true => self.late_blocks.get_mut(&(at.sent.0 / LATE_BLOCK_MS)),
@@ -124,8 +125,10 @@ impl Ages {
         }
     }
 
-    /// Messages that were sent no later than `until`. `messages` gives those with sequences in a
-    /// range, in order.
+    /// Counts the messages sent by `until`. Only the blocks that straddle `until` are read singly.
+    ///
+    /// For those, `messages` lists a range of sequences in order, and `late` looks up a late
+    /// message.
     pub(super) fn count<I: Iterator<Item = (At, MessageState)>>(
         &self,
         until: Millis,
@@ -155,7 +158,7 @@ impl Ages {
         counted
     }
 
-    /// The sequences of blocks with messages that are not late, in order.
+    /// Returns the sequence range of each block, in order. Late messages are in no such block.
     pub(super) fn ranges(&self) -> impl Iterator<Item = Range<u64>> {
         self.blocks.keys().map(|number| range(*number))
     }
@@ -166,12 +169,12 @@ impl Ages {
         younger.map(|(number, _)| range(*number))
     }
 
-    /// Late messages, the oldest first.
+    /// Returns the late messages, oldest first.
     pub(super) fn late(&self) -> impl Iterator<Item = (Millis, u64)> {
         self.late.iter().copied()
     }
 
-    /// Late messages that were sent after `until`, the oldest first.
+    /// Returns the late messages that were sent after `until`, oldest first.
     pub(super) fn late_after(&self, until: Millis) -> impl Iterator<Item = (Millis, u64)> {
         self.late.range((until.after(Millis(1)), 0)..).copied()
     }

@@ -1,5 +1,7 @@
-//! `ReceiveRequestAttemptId`: a FIFO consumer repeats a receive under the same id. It gets the same
-//! messages and receipt handles, hidden for the full timeout again.
+//! Implements `ReceiveRequestAttemptId`, with which a FIFO consumer recovers a lost reply.
+//!
+//! The consumer repeats its receive under the same id. It gets the same messages and receipt
+//! handles, and the messages are hidden for the full timeout again.
 //!
 //! SQS accepts the id for five minutes, and only if none of the messages was deleted or had its
 //! visibility changed. The reference leaves two points open:
@@ -19,12 +21,12 @@ use crate::base::window::{Key, Limits, Remember, Window};
 use crate::command::queue::{Outcome, QueueAnswer, Receipt, Receive, Received, UndoReceive};
 use crate::tables;
 
-/// How long attempts are remembered. Beyond 8 MiB, which are over 65,536 attempts, the oldest go
-/// first. At 1,000 receives a second with an id, those of the last minute remain.
+/// Attempts are kept for five minutes. Beyond 8 MiB, or over 65,536 attempts, the oldest are
+/// dropped early. At 1,000 receives a second with an id, the last minute remains.
 pub(super) const LIMITS: Limits =
     Limits { bytes: 8 << 20, ..Limits::of_time(Millis(5 * 60 * 1000), tables::ATTEMPTS) };
 
-/// The attempts of the last five minutes. An empty receive is none.
+/// The attempts of the last five minutes. An empty receive is not recorded.
 pub(super) type Attempts = Window<Attempt>;
 
 /// The deliveries of a receive with an attempt id.
@@ -33,15 +35,14 @@ pub(super) struct Attempt {
 }
 
 impl Attempts {
-    /// An empty window.
     pub(super) fn empty() -> Attempts {
         Window::new(LIMITS)
     }
 }
 
 impl Queue {
-    /// Whether a receive with this attempt id is one that was made before. It is worth proposing
-    /// even if nothing is visible: what it is answered does not depend on that.
+    /// Returns whether an earlier receive used this attempt id. The leader then proposes the
+    /// receive even if nothing is visible, because the reply repeats the earlier one.
     pub fn knows_attempt(&self, attempt: &str) -> bool {
         self.settings.fifo
             && !attempt.is_empty()
@@ -51,14 +52,13 @@ impl Queue {
                 .is_some_and(|known| !known.receipts.is_empty())
     }
 
-    /// The key of a receive's attempt. The parameter "applies only to FIFO queues": on others SQS
-    /// takes no notice of it.
+    /// Returns the window key of a receive's attempt id. Like SQS, a standard queue ignores the id.
     pub(super) fn attempt_key(&self, command: &Receive) -> Option<Key> {
         let has_one = self.settings.fifo && !command.attempt.is_empty();
         has_one.then(|| dedup::key(&command.attempt, None))
     }
 
-    /// The answer to an attempt that was made before; `None` if it is a new one.
+    /// Answers a repeated attempt, and restarts its timeouts. Returns `None` for a new attempt.
     pub(super) fn attempt_again(
         &mut self,
         context: ApplyContext,
@@ -81,7 +81,7 @@ impl Queue {
         let messages = receipts.iter().filter_map(|receipt| {
             let message = self.backlog.get(receipt.sequence)?;
             let delivered = message.delivered(receipt.sequence);
-            // All timeouts of one delivery together have a limit.
+            // One delivery may hide a message for at most 12 hours in total.
             let latest = message.history().last_received.after(MAX_VISIBILITY);
             let until = context.now.after(visibility).min(latest);
             let state = if until > context.now {
@@ -109,7 +109,7 @@ impl Queue {
         }
     }
 
-    /// Removes undone deliveries from their attempt. Without any left, its id is free again.
+    /// Removes undone deliveries from their attempt. If none remains, the id can be used again.
     pub(super) fn undo_attempt(&mut self, context: ApplyContext, command: &UndoReceive) {
         let key = dedup::key(&command.attempt, None);
         let Some(attempt) = self.attempts.get(&key) else {
@@ -120,7 +120,8 @@ impl Queue {
         self.attempts.record(key, context.now, &Attempt { receipts });
     }
 
-    /// Whether nothing was done with a message since this delivery, one of those of an attempt.
+    /// Returns whether the delivery `receipt`, which is part of `attempt`, can be repeated. The
+    /// message must be unchanged since then, and still in flight or next in its group.
     fn is_untouched(&self, receipt: &Receipt, attempt: &[Receipt]) -> bool {
         let Some(message) = self.within_reach(receipt.sequence) else {
             return false;

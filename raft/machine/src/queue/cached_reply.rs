@@ -1,8 +1,11 @@
-//! A queue's entries in the idempotency window. For a receive, only the receipts are cached.
+//! The replies that a queue caches, so that an SDK's retry takes effect only once.
 //!
-//! A lost reply must not leave messages hidden. So the retry gets the same deliveries, with the
-//! same receipts and deadlines, if they are still in flight. If none is, it is a new receive. An
-//! empty receive is not cached.
+//! The idempotency window maps a call's invocation id to its reply. Each call leaves an entry, so
+//! the encoding here is compact. For a receive, only the receipts are cached.
+//!
+//! A lost reply must not leave messages hidden. So a retried receive gets those deliveries again
+//! that are still in flight, with the same receipts and deadlines. If none is, the retry is a new
+//! receive. An empty receive is not cached.
 
 use std::ops::Range;
 
@@ -18,23 +21,21 @@ use crate::command::queue::{
 };
 use crate::tables;
 
-/// An answer in the window.
+/// The part of a reply that is needed to answer a retry.
 pub(super) enum CachedReply {
-    /// The reply to a send.
     Sent(SentIds),
-    /// The deliveries of a receive.
     Received(Vec<Receipt>),
     /// The reply to any other operation.
     Outcomes(Outcomes),
-    /// The reply to a fence: the send will never take effect.
+    /// The send with this invocation id was fenced (`send.rs`), and must never take effect.
     Fenced,
-    /// The reply to a selection.
+    /// The reply to an operator's `Select`.
     Selected(Selected),
 }
 
 impl CachedReply {
-    /// The part of a reply to cache. `None` if the call is safe to repeat. The call has `added`
-    /// these sequences.
+    /// Extracts the part of a reply to cache, or `None` if the call is safe to repeat. `added`
+    /// holds the sequences of the messages that the call added.
     pub(super) fn of(
         answer: &QueueAnswer,
         context: ApplyContext,
@@ -58,8 +59,8 @@ impl CachedReply {
         }
     }
 
-    /// Rebuilds the first reply, if it matches this operation. `held` returns a delivery that is
-    /// still in flight.
+    /// Rebuilds the first reply, if it belongs to this kind of operation. `in_flight_delivery`
+    /// looks up a receipt's delivery, if that is still in flight.
     pub(super) fn again(
         self,
         op: &QueueOp,
@@ -136,8 +137,7 @@ impl Remember for CachedReply {
     }
 }
 
-/// A receipt is two varints: the bits in which its sequence differs from the previous one, and its
-/// delivery.
+/// A receipt is two varints: its sequence XOR the previous sequence, and its delivery number.
 impl Remember for Vec<Receipt> {
     fn write(&self, bytes: &mut Vec<u8>) {
         let mut previous = 0;
@@ -179,7 +179,8 @@ mod tests {
         QueueOp::Receive(Receive { max, visibility_ms: 600_000, ..Receive::default() })
     }
 
-    /// The bytes of memory and of rows that a call leaves in the window. Calls take turns at `ops`.
+    /// Measures the memory and row bytes that one call leaves in the window. Calls cycle through
+    /// `ops`.
     fn bytes_per_call(ops: &[QueueOp], batch_calls: u64) -> (u64, u64) {
         let mut machine = Machine::new(MachineKind::Queue);
         let command = |call: u64| -> Bytes {

@@ -1,5 +1,8 @@
-//! The order in which ready messages are delivered: fair across tenants on a standard queue, by
-//! message group on a FIFO queue.
+//! Decides which messages a receive gets next.
+//!
+//! A standard queue is fair across tenants (`fair.rs`), and a FIFO queue keeps the order within
+//! each message group (`message_groups.rs`). This enum hides the difference from the backlog, which
+//! reports every change of a message here.
 
 use super::fair::Ready;
 use super::message_groups::MessageGroups;
@@ -9,11 +12,11 @@ use crate::base::payload::Payload;
 /// The estimated memory of a message group, without its messages.
 const GROUP_BYTES: u64 = 300;
 
-/// The ready messages, in delivery order.
+/// The index that orders deliveries, for either kind of queue.
 pub(super) enum DeliveryOrder {
-    /// Ready messages.
+    /// Indexes only the ready messages.
     Standard(Ready),
-    /// All messages by group.
+    /// Indexes all messages, because a hidden one blocks its group.
     Fifo(MessageGroups),
 }
 
@@ -26,7 +29,7 @@ impl DeliveryOrder {
         }
     }
 
-    /// The approximate memory of the message groups.
+    /// Estimates the memory of the message groups.
     pub(super) fn group_bytes(&self) -> u64 {
         let groups = match self {
             DeliveryOrder::Standard(ready) => ready.tenants(),
@@ -35,12 +38,12 @@ impl DeliveryOrder {
         groups as u64 * GROUP_BYTES
     }
 
-    /// Whether a message that comes back gets another turn.
+    /// Returns whether a message that becomes visible again moves to the back of the order.
     pub(super) fn takes_turns(&self) -> bool {
         matches!(self, DeliveryOrder::Fifo(_))
     }
 
-    /// A message arrived or returned. `turn` looks up a ready message's turn.
+    /// Adds a message that is new, or back from the outbox. `turn` looks up a ready message's turn.
     pub(super) fn arrived(
         &mut self,
         payload: &Payload,
@@ -54,7 +57,7 @@ impl DeliveryOrder {
         }
     }
 
-    /// A message was removed.
+    /// Removes a message that was deleted or has entered the outbox.
     pub(super) fn left(
         &mut self,
         payload: &Payload,
@@ -68,7 +71,6 @@ impl DeliveryOrder {
         }
     }
 
-    /// A message changed its state.
     pub(super) fn moved(
         &mut self,
         payload: &Payload,
@@ -83,14 +85,15 @@ impl DeliveryOrder {
         }
     }
 
-    /// A message was given to a consumer, who hides it.
+    /// Records a delivery that hides its message, for the fairness between tenants.
     pub(super) fn delivered(&mut self, payload: &Payload) {
         if let DeliveryOrder::Standard(ready) = self {
             ready.delivered(payload);
         }
     }
 
-    /// The messages that a receive takes now, in order. Consumers have `in_flight` messages.
+    /// Returns the messages that a receive would get now, in order. `in_flight` counts the messages
+    /// that consumers hold.
     pub(super) fn pick(
         &self,
         passed_over: &[String],

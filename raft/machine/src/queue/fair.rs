@@ -1,5 +1,6 @@
-//! Fair queues: a standard queue delivers the oldest message first, but serves quiet tenants before
-//! noisy ones.
+//! Implements SQS's fair queues, so that one tenant's backlog does not delay the other tenants.
+//!
+//! A standard queue delivers the oldest message first, but serves quiet tenants before noisy ones.
 //!
 //! A tenant is a message group. A message without a group is its own tenant. A tenant is noisy
 //! while either holds:
@@ -12,7 +13,7 @@
 //!
 //! Quiet tenants go first, by age. Noisy ones are ranked by messages in flight, then recent
 //! deliveries, then age. Each message of a receive is chosen as if the earlier ones were already in
-//! flight. At most 18 tenants can be noisy, so only the head of the line is examined.
+//! flight. At most 18 tenants can be noisy, so a receive examines only a few tenants.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
@@ -25,34 +26,33 @@ use super::view::MessageCounts;
 use crate::base::message::MessageState;
 use crate::base::payload::Payload;
 
-/// A noisy tenant has more than one part in this many.
+/// A tenant is noisy if its share exceeds one divided by this number.
 const SHARE: usize = 10;
-/// With fewer in flight a tenant is not noisy for that.
+/// Fewer messages in flight than this never make a tenant noisy.
 const IN_FLIGHT_MIN: usize = 2;
-/// How many deliveries are remembered.
+/// The number of recent deliveries that count towards a tenant's share.
 const DELIVERIES: usize = 100;
 
 /// The ready messages of a standard queue.
 #[derive(Default)]
 pub(super) struct Ready {
-    /// Messages without a group, by sequence.
+    /// The ready messages that have no message group.
     alone: Sequences,
-    /// Messages with a group. Allocated with the first one.
+    /// The messages that have a group. The first such message allocates this.
     tenants: Option<Box<Tenants>>,
 }
 
 impl Ready {
-    /// How many messages are ready.
     pub(super) fn len(&self) -> usize {
         self.alone.len() + self.tenants.as_ref().map_or(0, |tenants| tenants.ready())
     }
 
-    /// How many tenants have messages.
+    /// Counts the tenants that have messages.
     pub(super) fn tenants(&self) -> usize {
         self.tenants.as_ref().map_or(0, |tenants| tenants.by_name.len())
     }
 
-    /// A message arrived or returned.
+    /// Adds a message that is new, or back from the outbox.
     pub(super) fn arrived(&mut self, payload: &Payload, sequence: u64, state: MessageState) {
         if !payload.group().is_empty() {
             let tenants = self.tenants.get_or_insert_default();
@@ -62,12 +62,11 @@ impl Ready {
         }
     }
 
-    /// Ready messages without a group arrived.
+    /// Adds a range of ready messages that have no group.
     pub(super) fn arrived_alone(&mut self, sequences: Range<u64>) {
         self.alone.insert_all(sequences);
     }
 
-    /// A message was removed.
     pub(super) fn left(&mut self, payload: &Payload, sequence: u64, state: MessageState) {
         match &mut self.tenants {
             Some(tenants) if !payload.group().is_empty() => {
@@ -79,7 +78,6 @@ impl Ready {
         }
     }
 
-    /// A message changed its state.
     pub(super) fn moved(
         &mut self,
         payload: &Payload,
@@ -100,22 +98,22 @@ impl Ready {
         }
     }
 
-    /// A message was given to a consumer, who hides it.
+    /// Counts a delivery towards its tenant's recent share.
     pub(super) fn delivered(&mut self, payload: &Payload) {
         if let Some(tenants) = &mut self.tenants {
             tenants.recent.push(payload.group());
         }
     }
 
-    /// Whether a message is ready whose tenant is none of these.
+    /// Returns whether any message is ready outside the tenants in `skipped_groups`.
     pub(super) fn has_except(&self, passed_over: &[String]) -> bool {
         let tenants = self.tenants.as_ref();
         !self.alone.is_empty()
             || tenants.is_some_and(|tenants| tenants.by_age(passed_over).next().is_some())
     }
 
-    /// The messages that a receive takes now, in order. Consumers have `in_flight` messages of the
-    /// queue. Some tenants are passed over.
+    /// Returns the messages that a receive would get now, in order, except those of
+    /// `skipped_groups`. `in_flight` counts the messages that consumers hold.
     pub(super) fn pick(&self, passed_over: &[String], max: usize, in_flight: usize) -> Vec<u64> {
         let Some(tenants) = &self.tenants else {
             return self.alone.iter().take(max).collect();
@@ -123,8 +121,8 @@ impl Ready {
         let mut contenders = vec![Contender::new(&self.alone, None)];
         let mut quiet = 0;
         for (ready, usage) in tenants.by_age(passed_over) {
-            // A younger tenant has no chance: one of these quiet ones has given nothing yet
-            // whenever a message is chosen.
+            // No later tenant can win. At each of the `max` choices, one of these quiet tenants
+            // still has its older first message.
             if quiet == max {
                 break;
             }
@@ -139,13 +137,13 @@ impl Ready {
         chosen.collect()
     }
 
-    /// The number of a tenant's messages.
+    /// Counts a tenant's messages in all states.
     pub(super) fn count_of(&self, name: &str) -> usize {
         let tenant = self.tenants.as_ref().and_then(|tenants| tenants.by_name.get(name));
         tenant.map_or(0, |tenant| tenant.ready.len() + tenant.in_flight + tenant.delayed)
     }
 
-    /// The noisy tenants and their messages. `None` if no message has had a group.
+    /// Returns the noisy tenants and their message counts, or `None` if no message has had a group.
     pub(super) fn noisy(&self, in_flight: usize) -> Option<(Vec<String>, MessageCounts)> {
         let tenants = self.tenants.as_ref()?;
         let (mut names, mut counts) = (Vec::new(), MessageCounts::default());
@@ -164,12 +162,12 @@ impl Ready {
         Some((names, counts))
     }
 
-    /// The tenants of the last deliveries, for a row: [`self`].
+    /// Returns the tenants of the last deliveries, to be saved in the meta row.
     pub(super) fn recent(&self) -> Vec<String> {
         self.tenants.as_ref().map_or_else(Vec::new, |tenants| tenants.recent.names())
     }
 
-    /// Restores the result of [`Ready::recent`].
+    /// Restores the result of `recent_tenants`.
     pub(super) fn load_recent(&mut self, names: &[String]) {
         if !names.is_empty() {
             let recent = &mut self.tenants.get_or_insert_default().recent;
@@ -178,7 +176,8 @@ impl Ready {
     }
 }
 
-/// A tenant in one receive; or all messages without a group, which are quiet each.
+/// A tenant that competes in one receive. One more contender, which has no usage and is always
+/// quiet, stands for all messages without a group.
 struct Contender<'a> {
     next: Option<u64>,
     later: sequences::Iter<'a>,
@@ -191,7 +190,7 @@ impl<'a> Contender<'a> {
         Contender { next: later.next(), later, usage }
     }
 
-    /// The lowest goes first: noisy or not, then what a noisy tenant takes up, then age.
+    /// Returns the sort key; the lowest wins. It compares noisiness, then usage, then age.
     fn rank(&self, in_flight: usize) -> (bool, usize, usize, Option<u64>) {
         match self.usage {
             Some(usage) if usage.is_noisy(in_flight) => {
@@ -201,7 +200,7 @@ impl<'a> Contender<'a> {
         }
     }
 
-    /// Its next message, which from then on counts as delivered.
+    /// Takes the next message, and counts it as delivered for the rest of this receive.
     fn give(&mut self) -> Option<u64> {
         if let Some(usage) = &mut self.usage {
             usage.in_flight += 1;
@@ -215,9 +214,9 @@ impl<'a> Contender<'a> {
 #[derive(Default)]
 pub(super) struct Tenants {
     by_name: BTreeMap<Arc<str>, Tenant>,
-    /// The tenants with a ready message, by its sequence.
+    /// The tenants that have ready messages, keyed by the sequence of the oldest one.
     heads: BTreeMap<u64, Arc<str>>,
-    /// How many messages are ready.
+    /// The number of ready messages of all tenants.
     ready: usize,
     pub(super) recent: Recent,
 }
@@ -229,16 +228,16 @@ struct Tenant {
     delayed: usize,
 }
 
-/// A tenant's usage.
+/// How much of the consumers' capacity a tenant uses.
 #[derive(Clone, Copy)]
 pub(super) struct Usage {
     pub(super) in_flight: usize,
-    /// Its share of the recent deliveries.
+    /// The tenant's number of recent deliveries.
     pub(super) recent: usize,
 }
 
 impl Usage {
-    /// Whether that is too much, given all messages in flight.
+    /// Returns whether the tenant is noisy. `in_flight` counts the messages of all tenants.
     fn is_noisy(self, in_flight: usize) -> bool {
         let holds_much = self.in_flight >= IN_FLIGHT_MIN && self.in_flight * SHARE > in_flight;
         let got_much = self.recent * SHARE > DELIVERIES;
@@ -247,13 +246,12 @@ impl Usage {
 }
 
 impl Tenants {
-    /// How many of their messages are ready.
     pub(super) fn ready(&self) -> usize {
         self.ready
     }
 
-    /// The tenants with ready messages but for some, the one with the oldest first: these messages,
-    /// and what it takes up.
+    /// Returns each tenant's ready messages and usage, ordered by its oldest ready message. Tenants
+    /// in `skipped_groups` are left out.
     pub(super) fn by_age(
         &self,
         passed_over: &[String],
@@ -267,17 +265,14 @@ impl Tenants {
         })
     }
 
-    /// A tenant's message arrived or returned.
     pub(super) fn arrived(&mut self, name: &str, sequence: u64, state: MessageState) {
         self.change(name, |tenant| tenant.put(sequence, state));
     }
 
-    /// A tenant's message was removed.
     pub(super) fn left(&mut self, name: &str, sequence: u64, state: MessageState) {
         self.change(name, |tenant| tenant.take(sequence, state));
     }
 
-    /// A tenant's message changed its state.
     pub(super) fn moved(
         &mut self,
         name: &str,
@@ -350,12 +345,12 @@ pub(super) struct Recent {
 }
 
 impl Recent {
-    /// How many of the last deliveries were a tenant's.
+    /// Counts a tenant's recent deliveries.
     pub(super) fn count(&self, name: &str) -> usize {
         self.counts.get(name).copied().unwrap_or_default()
     }
 
-    /// A tenant's message was delivered, or, without a name, one that has no group.
+    /// Records a delivery. An empty name stands for a message without a group.
     pub(super) fn push(&mut self, name: &str) {
         let delivery = (!name.is_empty()).then(|| match self.counts.get_key_value(name) {
             Some((name, _)) => name.clone(),
@@ -385,7 +380,7 @@ impl Recent {
         }
     }
 
-    /// All of them, the oldest first; empty for a message without a group.
+    /// Returns the tenant of each delivery, oldest first. An empty name means no group.
     pub(super) fn names(&self) -> Vec<String> {
         let names = self.deliveries.iter().map(|name| name.as_deref());
         names.map(|name| name.unwrap_or_default().to_owned()).collect()

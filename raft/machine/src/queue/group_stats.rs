@@ -1,4 +1,7 @@
-//! Statistics of a partition's message groups, for CloudWatch.
+//! Computes a partition's statistics about message groups, for SQS's CloudWatch metrics.
+//!
+//! A FIFO queue reports how many groups have messages in flight. A standard queue reports its noisy
+//! tenants (`fair.rs`), so that the metrics for quiet groups can leave them out.
 
 use raft_types::Millis;
 
@@ -10,10 +13,10 @@ use crate::base::message::{Message, MessageState};
 /// The most messages that one search examines. Beyond it the statistics are approximate.
 const EXAMINED_MAX: usize = 1_000;
 
-/// Statistics of message groups.
+/// A partition's statistics about its message groups.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct GroupStats {
-    /// The groups with messages in flight of a FIFO queue, or the noisy ones of a standard queue.
+    /// The number of FIFO groups with messages in flight, or of a standard queue's noisy groups.
     pub busy: u64,
     /// The messages of noisy groups.
     pub noisy: MessageCounts,
@@ -22,7 +25,7 @@ pub struct GroupStats {
 }
 
 impl Queue {
-    /// The number of messages in one group of a standard queue.
+    /// Counts the messages of one group. Returns `None` for a FIFO queue.
     pub fn tenant_count(&self, group: &str) -> Option<u64> {
         match &self.backlog.order {
             DeliveryOrder::Standard(ready) => Some(ready.count_of(group) as u64),
@@ -30,7 +33,7 @@ impl Queue {
         }
     }
 
-    /// The statistics at `now`. `None` for a standard queue whose messages have no groups.
+    /// Returns the statistics at `now`, or `None` for a standard queue that has seen no groups.
     pub fn group_stats(&self, now: Millis) -> Option<GroupStats> {
         let (now, mut stats) = (self.clock.clamp(now), GroupStats::default());
         let ready = match &self.backlog.order {

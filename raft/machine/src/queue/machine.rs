@@ -1,4 +1,8 @@
-//! Implements `StateMachine` for a queue partition.
+//! Connects a queue partition to the engine, by implementing `StateMachine`.
+//!
+//! The engine applies batches, takes checkpoints and evicts payloads through this trait. Most
+//! methods delegate to the other files of this module. This file itself classifies the commands
+//! that use disk or memory, which a full node must be able to reject.
 
 use std::collections::BTreeSet;
 
@@ -88,8 +92,8 @@ impl StateMachine for Queue {
         self.message_bytes()
     }
 
-    /// Receipt handles and FIFO sequence numbers contain sequences. Other partitions remember the
-    /// numbers of the outbox.
+    /// Raises the counters whose values clients and other groups may remember. Receipt handles and
+    /// FIFO sequence numbers contain sequences, and other partitions store the outbox's numbers.
     ///
     /// A damaged survivor has placeholders for the lost messages that other rows refer to. They
     /// are removed here, before the new epoch can deliver them.

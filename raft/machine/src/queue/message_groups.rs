@@ -1,9 +1,9 @@
-//! FIFO order and group locks, as recorded on AWS.
+//! Keeps a FIFO queue's order within each message group, with the behaviour recorded on AWS.
 //!
-//! A group delivers its messages in order, up to the first that is in flight or delayed. Groups
-//! take turns (`base/message.rs`), and a receive drains one group before the next.
-//!
-//! [`share`] maps a message group to its partition.
+//! A group delivers its messages in order, up to the first that is in flight or delayed. So a group
+//! is *open* only while its first message is ready, and is locked otherwise. Open groups are
+//! ordered by their first message's *turn* (`base/message.rs`). A receive drains one group before
+//! it starts the next.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -16,34 +16,32 @@ use crate::base::message::{MessageState, Turn};
 #[derive(Default)]
 pub(super) struct MessageGroups {
     by_name: BTreeMap<Arc<str>, MessageGroup>,
-    /// Groups whose first message is ready, by its turn and its sequence.
+    /// The open groups, keyed by the turn and sequence of their first message.
     ready: BTreeMap<(Turn, u64), Arc<str>>,
     /// The number of groups that have a message in flight.
     pub(super) in_flight: usize,
 }
 
-/// One message group.
 #[derive(Default)]
 pub(super) struct MessageGroup {
-    /// Its messages in order, wherever they are.
+    /// The sequences of the group's messages in all states, in ascending order.
     members: VecDeque<u64>,
     in_flight: usize,
-    /// Its key in `Groups::ready`, if it has one.
+    /// The group's key in `MessageGroups::ready`, while the group is open.
     ready: Option<(Turn, u64)>,
 }
 
 impl MessageGroup {
-    /// Its messages in order.
+    /// Returns the sequences of the group's messages, in ascending order.
     pub(super) fn members(&self) -> impl ExactSizeIterator<Item = u64> + Clone {
         self.members.iter().copied()
     }
 
-    /// How many of them are in flight.
     pub(super) fn in_flight(&self) -> usize {
         self.in_flight
     }
 
-    /// Whether it can give a message now.
+    /// Returns whether the group's first message is ready.
     pub(super) fn is_open(&self) -> bool {
         self.ready.is_some()
     }
@@ -54,17 +52,16 @@ impl MessageGroups {
         self.by_name.len()
     }
 
-    /// A group that has messages.
     pub(super) fn get(&self, name: &str) -> Option<&MessageGroup> {
         self.by_name.get(name)
     }
 
-    /// How many groups can give a message now.
+    /// Counts the groups that can deliver a message now.
     pub(super) fn open_count(&self) -> usize {
         self.ready.len()
     }
 
-    /// A message arrived or returned. `turn` looks up a ready message's turn.
+    /// Adds a message that is new, or back from the outbox. `turn` looks up a ready message's turn.
     pub(super) fn arrived(
         &mut self,
         name: &str,
@@ -82,7 +79,7 @@ impl MessageGroups {
         });
     }
 
-    /// A message was removed. `turn` looks up a ready message's turn.
+    /// Removes a message. `turn` looks up a ready message's turn.
     pub(super) fn left(
         &mut self,
         name: &str,
@@ -98,7 +95,7 @@ impl MessageGroups {
         });
     }
 
-    /// A message changed its state or turn. `turn` looks up a ready message's turn.
+    /// Records that a message changed its state or turn. `turn` looks up a ready message's turn.
     pub(super) fn moved(
         &mut self,
         name: &str,
@@ -112,7 +109,7 @@ impl MessageGroups {
         });
     }
 
-    /// The messages for a receive: as many as possible from the group whose turn it is, then from
+    /// Returns the messages for a receive: as many as possible from the first open group, then from
     /// the next.
     pub(super) fn pick(&self, max: usize, is_ready: impl Fn(u64) -> bool) -> Vec<u64> {
         let mut picked = Vec::with_capacity(max);
@@ -130,7 +127,7 @@ impl MessageGroups {
         picked
     }
 
-    /// Changes a group, and puts it where it then belongs.
+    /// Applies `change` to a group, and then updates the index of open groups.
     fn change(
         &mut self,
         name: &str,
@@ -163,8 +160,10 @@ impl MessageGroups {
     }
 }
 
-/// The partition of a message group; 0 if there are none. It is stable, because one partition holds
-/// a group's order, lock and deduplication.
+/// Maps a message group to a partition's index, or to 0 if there are no partitions.
+///
+/// The hash must never change, because one partition holds a group's order, lock and deduplication
+/// ids.
 pub fn share(group: &str, partitions: usize) -> usize {
     let hash = crc32c::crc32c(group.as_bytes()) as usize;
     hash.checked_rem(partitions).unwrap_or_default()

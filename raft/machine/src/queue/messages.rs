@@ -1,8 +1,9 @@
-//! The messages of a partition, by sequence. Each is hot or cold.
+//! Stores a partition's messages by sequence, so that a long backlog needs little memory.
 //!
-//! A *cold* message is ready, was never received, and has its payload in a file. It is only a bit
-//! and an entry in a [`ChunkSummary`]. Reading it builds a temporary message; changing it makes it
-//! hot. Neither needs the disk. Which messages are cold is local to the replica.
+//! A *hot* message is an ordinary `Message` in memory. A *cold* message is ready, was never
+//! received, and has its payload in a file. It is only a bit and an entry in a [`ChunkSummary`].
+//! Reading it builds a temporary message, and changing it makes it hot. Neither needs the disk.
+//! Replicas may differ in which messages are cold.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -21,19 +22,19 @@ use crate::base::summary::ChunkSummary;
 const CHUNK_MAX: usize = 1_024;
 /// The estimated memory of a cold message in the delivery order and the age index.
 const INDEXED_BYTES: u64 = 1;
-/// The same for one with a message group.
+/// The same estimate for a message that has a message group.
 const GROUPED_BYTES: u64 = 16;
 
-/// Messages by sequence.
+/// A map from sequences to messages, each of which is hot or cold.
 pub(super) struct Messages {
     hot: Pages<Message>,
-    /// By their last sequence. They do not overlap, and each has a cold message.
+    /// Chunks by their last sequence. They do not overlap, and each has at least one cold message.
     cold: BTreeMap<u64, Box<ColdChunk>>,
     cold_len: usize,
     cold_bytes: u64,
 }
 
-/// Neighbours in one file. Some may be hot, or gone.
+/// A summary of neighbouring messages in one file. Some may have become hot or been removed.
 struct ColdChunk {
     file: Arc<dyn DiskFile>,
     summary: ChunkSummary,
@@ -51,7 +52,7 @@ impl Messages {
         self.hot.len() + self.cold_len
     }
 
-    /// The number of cold messages, and their approximate memory.
+    /// Returns the number of cold messages and their approximate memory.
     pub(super) fn cold(&self) -> (u64, u64) {
         (self.cold_len as u64, self.cold_bytes)
     }
@@ -70,7 +71,7 @@ impl Messages {
         chunk.cold.has(index).then(|| chunk.message(index))
     }
 
-    /// Makes the message hot.
+    /// Makes the message hot, so that the caller can change it.
     pub(super) fn get_mut(&mut self, sequence: u64) -> Option<&mut Message> {
         if self.cold_len > 0
             && let Some(message) = self.remove_cold(sequence)
@@ -80,12 +81,13 @@ impl Messages {
         self.hot.get_mut(sequence)
     }
 
-    /// Adds a message with a higher sequence than all before.
+    /// Adds a message. Its sequence must be higher than all earlier ones.
     pub(super) fn insert(&mut self, sequence: u64, message: Message) {
         self.hot.insert(sequence, message);
     }
 
-    /// Adds the `cold` entries of a summary that overlaps no other. There must be one.
+    /// Adds a summary's `cold` entries, of which there must be at least one. The summary must not
+    /// overlap another.
     pub(super) fn insert_cold(
         &mut self,
         file: Arc<dyn DiskFile>,
@@ -117,7 +119,7 @@ impl Messages {
         Some(message)
     }
 
-    /// Makes a message cold if it can be, and perhaps those that follow it.
+    /// Makes a message cold if it qualifies. If that needs a new summary, later messages join it.
     pub(super) fn freeze(&mut self, sequence: u64) {
         let message = self.hot.get(sequence).filter(|message| message.is_pristine());
         let Some(Payload::OnDisk(stored)) = message.map(Message::payload) else {
@@ -140,7 +142,7 @@ impl Messages {
             self.hot.remove(sequence);
             return;
         }
-        // The payload has moved, so the summary is dissolved and made again.
+        // The payload has moved, so the summary is out of date and must be rebuilt.
         let (first, last) = (chunk.summary.sequence(0), chunk.last());
         let all = self.iter_from(first).map(|(sequence, _)| sequence);
         let all: Vec<u64> = all.take_while(|sequence| *sequence <= last).collect();
@@ -172,7 +174,7 @@ impl Messages {
         self.insert_cold(file, summary, cold);
     }
 
-    /// All messages in order, from a sequence on.
+    /// Merges the hot and cold messages from `first` on, in sequence order.
     pub(super) fn iter_from(&self, first: u64) -> impl Iterator<Item = (u64, Cow<'_, Message>)> {
         let cold = self.cold.range(first..).flat_map(move |(_, chunk)| {
             let indexes = chunk.summary.before(first)..chunk.summary.count();
@@ -196,7 +198,7 @@ impl ColdChunk {
         self.summary.sequence(self.summary.count() - 1)
     }
 
-    /// The entry of a sequence that is not beyond the last one.
+    /// Finds a sequence's index in the summary. The sequence must not exceed the last one.
     fn index(&self, sequence: u64) -> Option<u64> {
         let index = self.summary.before(sequence);
         (self.summary.sequence(index) == sequence).then_some(index)

@@ -1,14 +1,55 @@
-//! One partition of a queue: its messages, their visibility, and FIFO order and deduplication.
+//! The state machine of one partition of an SQS queue.
 //!
-//! Invariants:
-//! - A message is in exactly one state: ready, delayed, in flight, or leaving for another partition
-//!   (`outbox.rs`).
-//! - Sequences rise by one per message, and jump after a recovery. Their order is the send order.
-//! - A standard queue delivers in that order, quiet tenants first (`fair.rs`).
-//! - A FIFO queue delivers no message while an earlier one of its group is in flight
-//!   (`message_groups.rs`).
-//! - Time advances only when a batch arrives (`timers`, `retention.rs`). So the read-only accessors
-//!   take the reader's time.
+//! # The problem
+//!
+//! A queue gives each message to a consumer, hides it for a visibility timeout, and delivers it
+//! again unless the consumer deletes it. A failover must not reveal a hidden message or forget a
+//! receipt handle. So a receive is a replicated command, like a send or a delete. Replicas must
+//! stay identical, so the machine reads no clock: the leader stamps each batch with its time.
+//!
+//! # The data structure
+//!
+//! Each message gets a *sequence*, which rises by one in send order and jumps after a recovery.
+//! A message is in exactly one of four states:
+//!
+//! ```text
+//!   send with a delay             send
+//!          |                       |
+//!          v     timer ends        v         receive
+//!       Delayed -------------->  Ready  --------------->  InFlight ---> deleted
+//!                                 | ^   <---------------
+//!     dead letter, move, redrive  | |      timer ends
+//!                                 v | returned
+//!                               Leaving ---> removed once the target partition has it
+//! ```
+//!
+//! The `Backlog` holds the messages by sequence, and keeps these indexes in step with them:
+//!
+//! | Index | Answers | File |
+//! |---|---|---|
+//! | delivery order | what a receive gets next | `fair.rs`, or `message_groups.rs` for FIFO |
+//! | timers | which delay or visibility timeout ends next | `timers/mod.rs` |
+//! | ages | which messages have outlived the retention | `ages.rs` |
+//! | outbox | what is in transit to another partition | `outbox.rs` |
+//!
+//! Three time windows recognise repeated requests: SDK retries (`cached_reply.rs`), FIFO
+//! deduplication ids (`send.rs`), and receive attempt ids (`attempts.rs`).
+//!
+//! A batch first advances the clock, ends due timers and drops expired messages. Then its commands
+//! run. Nothing changes between batches, so the queries in `view.rs` take the reader's time.
+//!
+//! # An example
+//!
+//! On a FIFO queue, messages 1 and 2 belong to message group `a`, and message 3 to group `b`.
+//!
+//! 1. At 10 s, a receive asks for one message with a timeout of 30 s. It gets message 1, with the
+//!    receipt (sequence 1, delivery 1). The timers now hold (40 s, sequence 1).
+//! 2. At 11 s, a second receive gets message 3. Message 2 must wait, because an earlier message of
+//!    its group is in flight. The second consumer deletes message 3.
+//! 3. The first consumer crashes. At 40 s the state does not change, because no batch arrives.
+//! 4. At 45 s, a batch with a receive arrives. It first ends the timer, so message 1 is ready
+//!    again. The receive gets it with the receipt (sequence 1, delivery 2).
+//! 5. A delete with the old receipt is now rejected. A delete with the new one unlocks message 2.
 
 use std::collections::BTreeSet;
 
@@ -78,17 +119,16 @@ use redelay::Redelay;
 /// The state of a queue partition.
 pub struct Queue {
     clock: Clock,
-    /// The machine's feature level.
     level: Level,
     settings: Settings,
     next_sequence: u64,
     last_purge: Option<Millis>,
-    /// Messages sent by this time expired under earlier settings: see `retention.rs`.
+    /// Messages sent by this time expired under an earlier retention, and stay expired.
     gone_until: Option<Millis>,
-    /// When the present settings last decided what is too old. No part of the state: a batch says
-    /// so before it uses it.
+    /// When expiry last ran under the current settings. It is not saved, because each batch sets it
+    /// before use.
     judged_at: Millis,
-    /// Delayed messages are to get another delay.
+    /// A change of the queue's delay that has not yet reached all delayed messages.
     redelay: Option<Redelay>,
     backlog: Backlog,
     deduplication: Deduplication,
@@ -98,15 +138,15 @@ pub struct Queue {
     moves: Moves,
     since_cut: rows::SinceCut,
     totals: Totals,
-    /// Timers ended since this replica opened. Not part of the state.
+    /// Counts timer work since this replica opened. It is not part of the replicated state.
     timers_handled: u64,
-    /// Purged data, until `take_garbage`.
+    /// Purged data that waits for `take_garbage`, because freeing it here would delay the batch.
     garbage: Garbage,
-    /// Until `take_wakes`.
+    /// The background workers to wake, until `take_wakes` collects them.
     wakes: BTreeSet<Wake>,
 }
 
-/// The batch's context for each of its commands.
+/// The time and random seed of a batch. All its commands share them, on every replica.
 #[derive(Clone, Copy)]
 struct ApplyContext {
     now: Millis,
@@ -114,7 +154,7 @@ struct ApplyContext {
 }
 
 impl Queue {
-    /// An empty partition: standard, until it is configured.
+    /// Creates an empty partition. It is a standard queue until it is configured.
     pub(crate) fn new() -> Queue {
         Queue {
             clock: Clock::default(),
@@ -173,7 +213,7 @@ impl Queue {
         }
     }
 
-    /// Performs an operation unless it was performed before under the same invocation.
+    /// Applies an operation. An SDK's retry has the same invocation id, and gets the cached reply.
     fn once(&mut self, context: ApplyContext, invocation: &[u8], op: QueueOp) -> QueueAnswer {
         let Some(key) = idempotency::key(invocation) else {
             return self.perform(context, op);
@@ -185,7 +225,7 @@ impl Queue {
             self.invocations.renew(&key, context.now, idempotency::RENEWED_AFTER);
             return first;
         }
-        // Deletes are idempotent, so they need no room in the window.
+        // These operations are idempotent, so their replies need no room in the window.
         let worth_remembering =
             !matches!(op, QueueOp::Delete(_) | QueueOp::Configure(_) | QueueOp::SetLevel(_));
         let first = self.next_sequence;
@@ -197,7 +237,7 @@ impl Queue {
         answer
     }
 
-    /// A delivery, if its message still is in flight under it.
+    /// Returns a receipt's delivery, if the message is still in flight under that receipt.
     fn held(&self, receipt: &Receipt) -> Option<Delivered> {
         let message = self.within_reach(receipt.sequence)?;
         let is_held = self.is_held_by(receipt);
@@ -225,7 +265,7 @@ impl Queue {
         }
     }
 
-    /// The memory of payloads, messages and cached replies. Constant time.
+    /// Estimates the memory of payloads, messages and time windows, in constant time.
     fn bytes_in_memory(&self) -> u64 {
         let windows = [self.invocations.stats(), self.deduplication.stats(), self.attempts.stats()];
         self.backlog.memory_bytes()
@@ -238,7 +278,7 @@ impl Queue {
         QueueAnswer::Outcomes(Outcomes::default())
     }
 
-    /// The machine's feature level.
+    /// Returns the feature level that all replicas of this partition have agreed on.
     pub fn level(&self) -> Level {
         self.level
     }
@@ -273,12 +313,12 @@ impl Queue {
 /// The queue attributes that the machine needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Settings {
-    /// The version of the catalog's record; 0 before the first one was seen.
+    /// The version of the catalog's record, or 0 before the first `Configure`.
     version: u64,
     fifo: bool,
     retention: Millis,
     deduplicate_by_group: bool,
-    /// How many partitions the queue has; 0 before the first settings.
+    /// The number of partitions of the whole queue.
     partitions: u32,
 }
 

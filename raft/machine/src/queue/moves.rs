@@ -1,7 +1,9 @@
-//! Move: sends messages to other partitions for a move task.
+//! A partition's part in a move task (`StartMessageMoveTask`), which empties a dead-letter queue.
 //!
-//! The catalog holds the task, and this partition counts its own progress exactly. A task moves
-//! only the messages that were here when it began.
+//! The catalog holds the task. The leader reads the `movable` messages and proposes a `Move` that
+//! names their targets, which puts them into the outbox. The partition counts each arrival in its
+//! replicated state, so the progress is exact. A task moves only messages that were here at its
+//! start.
 
 use bytes::Bytes;
 use prost::Message as _;
@@ -25,36 +27,36 @@ pub(super) struct Moves {
 struct MovesRecord {
     #[prost(uint64, tag = "1")]
     task: u64,
-    /// The first sequence that it does not move.
+    /// The first sequence that the task does not move.
     #[prost(uint64, tag = "2")]
     end: u64,
     #[prost(uint64, tag = "3")]
     to_move: u64,
     #[prost(uint64, tag = "4")]
     moved: u64,
-    /// Nothing more leaves.
+    /// Whether the task has stopped adding messages to the outbox.
     #[prost(bool, tag = "5")]
     closed: bool,
 }
 
-/// How far a partition has got with a move task.
+/// A partition's progress in a move task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// Visible messages that were there when it began.
+    /// The number of ready messages at the task's start.
     pub to_move: u64,
-    /// Messages that have arrived.
+    /// The number of messages that their targets have acknowledged.
     pub moved: u64,
-    /// Messages on their way.
+    /// The number of the task's messages in the outbox.
     pub under_way: usize,
-    /// Whether any messages remain that are neither in transit nor in flight.
+    /// Whether any ready message is left for the task.
     pub some_left: bool,
-    /// Whether nothing more leaves. Once nothing is under way either, this is the end, on whichever
-    /// replica it is seen.
+    /// Whether the task has stopped adding messages to the outbox. Once none is in transit either,
+    /// the counts are final, even on a follower.
     pub closed: bool,
 }
 
 impl Moves {
-    /// A message that left on behalf of a task, or of none, has arrived.
+    /// Counts an acknowledged message. `task` is 0 if no move task sent it.
     pub(super) fn arrived(&mut self, task: u64) {
         if task != 0 && task == self.latest.task {
             self.latest.moved += 1;
@@ -77,7 +79,6 @@ impl Moves {
         }
     }
 
-    /// Restores a row.
     pub(super) fn load(value: Bytes) -> Result<Moves, LoadError> {
         let latest = MovesRecord::decode(value)
             .map_err(|error| LoadError::undecodable(tables::MOVES, error))?;
@@ -109,8 +110,8 @@ impl Queue {
         QueueAnswer::Outcomes(Outcomes { outcomes: vec![Outcome::Done.into()] })
     }
 
-    /// Whether a message may go before all others that are not its like: any that is ready on a
-    /// standard queue, the first one of an open group on a FIFO queue.
+    /// Returns whether a message may move now without breaking the order. It must be ready, and on
+    /// a FIFO queue it must be the first of its group.
     fn is_next(&self, sequence: u64) -> bool {
         self.within_reach(sequence).is_some_and(|message| match &self.backlog.order {
             DeliveryOrder::Standard(_) => message.state() == MessageState::Ready,
@@ -123,7 +124,7 @@ impl Queue {
         })
     }
 
-    /// How far a move task has got here; `None` if it has not begun.
+    /// Returns a task's progress, or `None` unless it is the latest task on this partition.
     pub fn move_progress(&self, task: u64) -> Option<Progress> {
         let latest = &self.moves.latest;
         (latest.task == task).then(|| Progress {
@@ -135,12 +136,12 @@ impl Queue {
         })
     }
 
-    /// The number of the latest move task; 0 if there was none.
+    /// Returns the number of the latest move task, or 0 if there was none.
     pub fn latest_move(&self) -> u64 {
         self.moves.latest.task
     }
 
-    /// The first `max` messages that the latest move task could move now, in order.
+    /// Returns the first `max` messages that the latest task could move now, in order.
     pub fn movable(&self, max: usize) -> Unread {
         let next: Vec<u64> = match &self.backlog.order {
             DeliveryOrder::Standard(_) => self.left_to_move().take(max).collect(),
@@ -160,7 +161,7 @@ impl Queue {
         self.unread(next.collect())
     }
 
-    /// Ready messages that were there when the latest task began.
+    /// Returns the ready messages that were sent before the latest task began.
     fn left_to_move(&self) -> impl Iterator<Item = u64> {
         let end = self.moves.latest.end;
         let old = self.backlog.iter().take_while(move |(sequence, _)| *sequence < end);

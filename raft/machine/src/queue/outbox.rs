@@ -1,5 +1,9 @@
-//! Messages leaving for another partition: dead letters and moved messages. They stay here,
-//! unreachable, until they have arrived ([`crate::base::outbox`]).
+//! Tracks messages in transit to another partition: dead letters, moves and redrives.
+//!
+//! Two Raft groups cannot change atomically. So a departing message stays in the backlog, hidden
+//! from consumers, and gets a numbered entry here. The leader sends the entries to their targets,
+//! which ignore duplicates ([`crate::base::outbox`]). An `Acknowledge` command then removes the
+//! message, or makes it ready again if it was returned.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -16,27 +20,27 @@ use crate::command::queue::{Acknowledge, Edit, Outcome, Outcomes, QueueAnswer};
 /// A message in transit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OutboxEntry {
-    /// Rises with each entry of the partition's outbox.
+    /// The entry's number. Numbers rise, so the target can recognise a duplicate.
     pub number: u64,
-    /// The message's sequence here.
+    /// The message's sequence in this partition.
     pub sequence: u64,
-    /// The partition that it is to go to.
+    /// The destination partition.
     pub target: GroupId,
-    /// The move task that moves it; 0 for none.
+    /// The move task that sent the message, or 0 for none.
     pub task: u64,
-    /// The message was deleted since. It may still arrive, but it never comes back.
+    /// Whether the message was deleted in transit. It may still arrive, but is never returned.
     pub deleted: bool,
-    /// Set if an operator selected it. With neither this nor a task, it is a dead letter.
+    /// Set if an operator redrove the message. An entry without this or a task is a dead letter.
     pub redriven: Option<Box<Redriven>>,
 }
 
 /// How a redriven message differs at its destination. If it returns, it is unchanged.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Redriven {
-    /// Its new id, 16 bytes.
+    /// The new message id, of 16 bytes.
     #[prost(bytes = "bytes", tag = "1")]
     pub message_id: Bytes,
-    /// Its new body.
+    /// The operator's replacement for the body, if any.
     #[prost(message, optional, tag = "2")]
     pub edit: Option<Edit>,
 }
@@ -78,12 +82,12 @@ impl base::Outgoing for OutboxRecord {
 }
 
 impl Outbox {
-    /// An empty outbox whose last entry had the number `count`.
+    /// Creates an empty outbox whose last entry had the number `count`.
     pub(super) fn after(count: u64) -> Outbox {
         Outbox { entries: base::Outbox::after(count), ..Outbox::default() }
     }
 
-    /// What a purge leaves: the redriven messages, which then never come back.
+    /// Returns the entries that survive a purge: the redriven ones, now marked as deleted.
     pub(super) fn redriven(&self) -> Outbox {
         let entries = self.entries.filtered(|entry| {
             entry.redriven.is_some().then(|| OutboxRecord { deleted: true, ..entry.clone() })
@@ -92,12 +96,12 @@ impl Outbox {
         Outbox { entries, by_sequence, edited_bytes: self.edited_bytes }
     }
 
-    /// The sequences of the messages in transit, in ascending order.
+    /// Returns the sequences of the messages in transit, in ascending order.
     pub(super) fn sequences(&self) -> Vec<u64> {
         self.by_sequence.keys().copied().collect()
     }
 
-    /// The number of entries ever added.
+    /// Returns the last number that was used or skipped.
     pub(super) fn count(&self) -> u64 {
         self.entries.count()
     }
@@ -107,7 +111,6 @@ impl Outbox {
         self.entries.skip(numbers);
     }
 
-    /// The number in transit.
     pub(super) fn under_way(&self) -> usize {
         self.by_sequence.len()
     }
@@ -131,7 +134,7 @@ impl Outbox {
         self.by_sequence.insert(sequence, number);
     }
 
-    /// The message arrived, came back, or is gone for another reason.
+    /// Removes a message's entry, because the message arrived, was returned, or was discarded.
     pub(super) fn end(&mut self, sequence: u64) {
         if let Some(number) = self.by_sequence.remove(&sequence) {
             self.edited_bytes -= self.entries.get(number).map_or(0, OutboxRecord::edited_bytes);
@@ -139,7 +142,7 @@ impl Outbox {
         }
     }
 
-    /// Notes that a message was deleted, if it is on its way.
+    /// Marks a message in transit as deleted. Returns false if the message is not in transit.
     pub(super) fn delete(&mut self, sequence: u64) -> bool {
         let Some(number) = self.by_sequence.get(&sequence) else {
             return false;
@@ -156,7 +159,7 @@ impl Outbox {
         entries.map(|(_, entry)| entry.clone()).collect()
     }
 
-    /// The number in transit for a move task.
+    /// Counts a move task's messages in transit.
     pub(super) fn of_task(&self, task: u64) -> usize {
         let entries = self.entries.iter();
         entries.filter(|(_, entry)| entry.task == task).count()
@@ -166,12 +169,11 @@ impl Outbox {
         self.entries.rows(rows);
     }
 
-    /// The number after those that the last cut held.
+    /// Returns the first number that is not yet in any delta.
     pub(super) fn saved_end(&self) -> u64 {
         self.entries.saved_end()
     }
 
-    /// Rows of those with numbers in a range.
     pub(super) fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
         self.entries.rows_in(numbers)
     }
@@ -180,7 +182,6 @@ impl Outbox {
         self.entries.take_delta(delta);
     }
 
-    /// Restores a row.
     pub(super) fn load(&mut self, key: &[u8], value: Bytes) -> Result<(), LoadError> {
         let number = self.entries.load(key, value)?;
         if let Some(entry) = self.entries.get(number) {
@@ -206,22 +207,23 @@ impl Queue {
         QueueAnswer::Outcomes(Outcomes { outcomes: vec![Outcome::Done.into()] })
     }
 
-    /// The number of the last entry that has arrived here, by origin.
+    /// Returns the number of the last entry that this partition accepted from each origin.
     pub fn arrivals(&self) -> BTreeMap<u64, u64> {
         self.inbox.all()
     }
 
-    /// Whether a message is on its way to another partition.
+    /// Returns whether any message is in transit to another partition.
     pub fn has_outgoing(&self) -> bool {
         self.backlog.outbox.under_way() > 0
     }
 
-    /// How many messages have begun to leave so far.
+    /// Returns the number of the latest outbox entry.
     pub fn outbox_count(&self) -> u64 {
         self.backlog.outbox.count()
     }
 
-    /// The first entries: at most `max`, and none after `bytes_max` is reached.
+    /// Returns the first entries and their messages. It stops at `max` entries, or once `bytes_max`
+    /// is reached.
     pub fn outbox(&self, max: usize, bytes_max: usize) -> (Vec<OutboxEntry>, Unread) {
         let mut bytes = 0;
         let all = self.backlog.outbox.entries.iter().take(max);

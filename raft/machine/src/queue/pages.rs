@@ -1,16 +1,17 @@
-//! A compact map from sequences to messages.
+//! A compact map from sequences to values, which holds a partition's hot messages.
 //!
-//! A B-tree filled in order stays half empty; pages of neighbours do not. Pages are small, because
-//! one remaining message keeps its whole page.
+//! Sequences are inserted in ascending order, which leaves the nodes of a B-tree half empty. This
+//! map packs 16 consecutive sequences into one page instead. Pages are small, because one remaining
+//! message keeps its whole page allocated.
 
 use std::collections::BTreeMap;
 
-/// Neighbours on a page.
+/// The number of consecutive sequences that share a page.
 const SLOTS: usize = 16;
 
 /// Values by sequence.
 pub(super) struct Pages<T> {
-    /// By sequence divided by the size of a page; none is empty.
+    /// Pages keyed by `sequence / SLOTS`. No page is empty.
     pages: BTreeMap<u64, Box<Page<T>>>,
     len: usize,
 }
@@ -38,7 +39,7 @@ impl<T> Pages<T> {
         self.pages.get_mut(&page)?.slots[slot].as_mut()
     }
 
-    /// Puts a value where there is none.
+    /// Adds a value. Panics if the sequence already has one.
     pub(super) fn insert(&mut self, sequence: u64, value: T) {
         let (page, slot) = locate(sequence);
         let empty = || Box::new(Page { slots: std::array::from_fn(|_| None) });
@@ -59,7 +60,7 @@ impl<T> Pages<T> {
         Some(value)
     }
 
-    /// All values in order, from a sequence on.
+    /// Returns the values from `sequence` on, in order.
     pub(super) fn iter_from(&self, sequence: u64) -> impl Iterator<Item = (u64, &T)> {
         let pages = self.pages.range(locate(sequence).0..);
         let values = pages.flat_map(|(number, page)| {

@@ -1,16 +1,20 @@
-//! Decides whether a partition may be parked, and summarises its messages.
+//! Decides whether a queue partition may be parked, and summarises its messages for that time.
+//!
+//! An unused Raft group is *parked*: all nodes close it, which frees its memory. The summary lets a
+//! node report message counts without opening the group. It also says when a timer or the retention
+//! requires the group to reopen.
 
 use raft_types::Millis;
 
 use super::Queue;
 use crate::ParkedMessages;
 
-/// A partition with more messages stays open: to load them would keep the next call waiting.
+/// A partition with more messages stays open, because reloading them would delay the next call.
 const PARKED_MAX: usize = 10_000;
 
 impl Queue {
-    /// Its messages, if they wait only for consumers and timers. None if there is more to do, or if
-    /// there are too many.
+    /// Summarises the messages if they only wait for consumers and timers. Returns `None` if the
+    /// leader has work to do, or if the messages are too many.
     pub(super) fn messages_to_park(&self, now: Millis) -> Option<ParkedMessages> {
         if self.has_outgoing() || self.redelay.is_some() || self.backlog.len() > PARKED_MAX {
             return None;
@@ -62,11 +66,11 @@ mod tests {
         assert_eq!((parked.count, parked.oldest_sent()), (3, Some(Millis(2_000))));
         assert!(queue.messages_to_park(Millis(2_000 + RETENTION_MS)).is_none());
 
-        // All are counted until the last one is too old. That is soon after the first one is.
+        // The summary counts all messages until the last expires, which is soon after the first.
         assert_eq!(parked.at(Millis(2_499 + RETENTION_MS)).count, 3);
         assert_eq!(parked.at(Millis(2_500 + RETENTION_MS)).count, 0);
         assert_eq!(parked.opens_at(), Some(Millis(2_500 + RETENTION_MS)));
-        // Others come much later. They do not hold up the first one for long.
+        // With a much newer message, the group still reopens soon after the first one expires.
         send(&mut queue, 50_000, 1);
         let parked = queue.messages_to_park(Millis(50_000)).unwrap();
         assert_eq!(parked.opens_at(), Some(Millis(3_000 + RETENTION_MS)));

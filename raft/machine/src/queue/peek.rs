@@ -1,5 +1,8 @@
-//! Reads messages without delivering them, and finds the messages that lock FIFO groups. Each read
-//! examines a bounded number of messages, and leaves files to the caller ([`Unread`]).
+//! Lets an operator inspect a queue without changing it.
+//!
+//! These queries list and read messages without delivering them, and find the messages that lock
+//! FIFO groups. The caller bounds the work of each query. It also reads any evicted payloads
+//! ([`PendingDeliveries`]), because a state machine does no I/O.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -12,53 +15,53 @@ use super::delivery_order::DeliveryOrder;
 use super::{Queue, Unread};
 use crate::base::message::{Message, MessageState};
 
-/// What is known of a message without its payload.
+/// The metadata of a message, which is available without reading its payload.
 #[derive(Clone, Debug)]
 pub struct Listed {
-    /// Its sequence in the partition.
+    /// The message's sequence in the partition.
     pub sequence: u64,
-    /// When it was sent.
+    /// When the message was sent.
     pub sent: Millis,
-    /// Its message group; empty for none.
+    /// The message group, or an empty string for none.
     pub group: String,
-    /// Its approximate size.
+    /// The approximate size of the payload.
     pub bytes: u64,
-    /// Whether it has expired, or is on its way to another queue.
+    /// Whether the message has expired, or is in transit to another queue.
     pub is_gone: bool,
-    /// Whether a consumer has it.
+    /// Whether a consumer holds the message.
     pub is_in_flight: bool,
-    /// The end of its delay or visibility timeout. `None` if it is visible.
+    /// The end of the delay or visibility timeout, or `None` if no timer is running.
     pub hidden_until: Option<Millis>,
 }
 
 /// A FIFO group whose first message is in flight, while others wait behind it.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct GroupLock {
-    /// The message group.
+    /// The name of the locked message group.
     #[prost(string, tag = "1")]
     pub group: String,
     /// The first message's sequence.
     #[prost(uint64, tag = "2")]
     pub sequence: u64,
-    /// Its id. Empty if its payload is in a file and was not read.
+    /// The first message's id. It is empty if the payload is in a file and was not read.
     #[prost(bytes = "bytes", tag = "3")]
     pub message_id: Bytes,
-    /// How often it was received from this queue.
+    /// How often the first message was received from this queue.
     #[prost(uint32, tag = "4")]
     pub receive_count: u32,
-    /// When it was last received.
+    /// When the first message was last received.
     #[prost(uint64, tag = "5")]
     pub received_ms: u64,
-    /// When its visibility timeout ends.
+    /// When the first message's visibility timeout ends.
     #[prost(uint64, tag = "6")]
     pub until_ms: u64,
-    /// The group's messages that are not in flight.
+    /// The number of the group's messages that are not in flight.
     #[prost(uint64, tag = "7")]
     pub waiting: u64,
 }
 
 impl Queue {
-    /// The messages from a sequence on, as a batch at `now` would find them.
+    /// Lists the messages from the sequence `from` on, as a batch at `now` would find them.
     pub fn list(&self, from: u64, now: Millis) -> impl Iterator<Item = Listed> {
         let now = self.clock.clamp(now);
         self.backlog.iter_from(from).map(move |(sequence, message)| {
@@ -75,14 +78,14 @@ impl Queue {
         })
     }
 
-    /// The messages with these sequences, in the form of their last delivery.
+    /// Returns the messages with these sequences, in the form of their last delivery.
     pub fn peek(&self, sequences: impl Iterator<Item = u64>) -> Unread {
         let found = sequences.filter_map(|s| Some(self.backlog.get(s)?.delivered(s)));
         self.unread(found.collect())
     }
 
-    /// Up to `max` locks, the oldest first. It examines the `timers_max` timers that end first, and
-    /// as many that end last: a stuck message is old, or has a long timeout.
+    /// Returns up to `max` locks, oldest first. Only the first and last `timers_max` running timers
+    /// are examined, because a stuck message is old or has a long timeout.
     pub fn group_locks(&self, now: Millis, timers_max: usize, max: usize) -> Vec<GroupLock> {
         let DeliveryOrder::Fifo(groups) = &self.backlog.order else {
             return Vec::new();

@@ -1,6 +1,8 @@
-//! Purge: removes all messages and deduplication ids.
+//! Implements `PurgeQueue`, which removes all messages, deduplication ids and receive attempts.
 //!
-//! Redriven messages in transit stay, because their redrive has been reported as done.
+//! A purge swaps in an empty backlog and leaves the old one to be freed later. So even a huge queue
+//! does not stall its replica. Redriven messages in transit stay, because the operator was already
+//! told that their redrive succeeded.
 
 use raft_types::Millis;
 
@@ -8,7 +10,7 @@ use super::backlog::Backlog;
 use super::{ApplyContext, Queue};
 use crate::command::queue::{Outcome, Outcomes, Purge, QueueAnswer};
 
-/// SQS allows one purge in this time.
+/// SQS allows only one purge in this interval.
 const INTERVAL: Millis = Millis(60 * 1000);
 
 impl Queue {
@@ -28,7 +30,7 @@ impl Queue {
                     empty.add(sequence, message);
                 }
             }
-            // Only the outbox makes this take longer, and the next cut. The backlog does not.
+            // The cost of a purge and of the next delta depends on the outbox, not on the backlog.
             let purged = std::mem::replace(&mut self.backlog, empty);
             self.garbage.add(purged);
             self.garbage.add(self.deduplication.clear());

@@ -1,4 +1,7 @@
-//! Delete, ChangeVisibility and UndoReceive, and which receipt handles they accept.
+//! The commands that take a receipt handle: `Delete`, `ChangeVisibility` and `UndoReceive`.
+//!
+//! A receipt names a message's sequence and one of its deliveries. This file decides whether an old
+//! receipt is still valid.
 //!
 //! On a standard queue any handle of the message works, even after its timeout. That was recorded
 //! on AWS, although its reference mentions `MessageNotInflight`. So a late consumer can hide or
@@ -37,7 +40,7 @@ impl Queue {
         Outcome::Done
     }
 
-    /// Whether this machine may ever have handed out such a receipt.
+    /// Returns whether this partition could have issued the receipt.
     fn was_issued(&self, receipt: &Receipt) -> bool {
         let message = self.within_reach(receipt.sequence);
         let last = message.map_or(u32::MAX, |message| message.history().receive_count);
@@ -74,7 +77,8 @@ impl Queue {
         }
     }
 
-    /// Only a message's latest delivery can be undone, because later receipts must stay valid.
+    /// Takes deliveries back, so that they do not count as receives. Only a message's latest
+    /// delivery can be undone, because later receipts must stay valid.
     pub(super) fn undo_receive(
         &mut self,
         context: ApplyContext,
@@ -98,7 +102,7 @@ impl Queue {
         QueueAnswer::Outcomes(Outcomes::default())
     }
 
-    /// Whether the message may be invisible until then.
+    /// Checks that this receipt may hide its message until `until`.
     fn check(&self, receipt: &Receipt, until: Millis) -> Result<(), Outcome> {
         let message = self.within_reach(receipt.sequence).ok_or(Outcome::NoSuchMessage)?;
         if !self.was_issued(receipt) {

@@ -1,7 +1,9 @@
-//! Receive: delivers visible messages and starts their visibility timeout.
+//! Implements `ReceiveMessage`: delivers visible messages and starts their visibility timeouts.
 //!
-//! It is a replicated command, so a failover neither reveals a message early nor forgets a receipt.
-//! Applying it never waits for the disk: the leader reads evicted payloads afterwards ([`Unread`]).
+//! A receive is a replicated command, so a failover neither reveals a message early nor forgets a
+//! receipt. It also moves messages that were received too often towards the dead-letter queue.
+//! Applying it never waits for the disk: the leader reads evicted payloads afterwards
+//! ([`PendingDeliveries`]).
 
 use std::io;
 
@@ -58,14 +60,15 @@ impl Queue {
         QueueAnswer::Received(received)
     }
 
-    /// Whether `more` deliveries would exceed the in-flight limit.
+    /// Returns whether `more` deliveries would exceed the in-flight limit.
     pub(super) fn exceeds(&self, more: usize) -> bool {
         let in_flight = self.backlog.in_flight();
         in_flight + more > MAX_IN_FLIGHT
             && in_flight + more - self.stale_places().in_flight > MAX_IN_FLIGHT
     }
 
-    /// How many of `wanted` more messages consumers may have.
+    /// Returns how many deliveries the in-flight limit allows. If `wanted` fit, it may say just
+    /// that.
     fn room_for(&self, wanted: usize) -> usize {
         let in_flight = self.backlog.in_flight();
         match in_flight + wanted <= MAX_IN_FLIGHT {
@@ -74,8 +77,7 @@ impl Queue {
         }
     }
 
-    /// Whether a receive may deliver a message: it may have expired, or be due for the dead-letter
-    /// queue.
+    /// Returns whether a message has neither expired nor become due for the dead-letter queue.
     fn may_be_given(&self, sequence: u64, command: &Receive) -> bool {
         let leaves = command.receives_max > 0 && !command.dead_letters.is_empty();
         self.within_reach(sequence).is_some_and(|message| {
@@ -84,7 +86,8 @@ impl Queue {
         })
     }
 
-    /// Moves the next messages to the outbox while they have too many receives, up to a limit.
+    /// Moves messages that were received too often to the outbox, while they are next for delivery.
+    /// It stops once `LEAVING_MAX` is reached.
     fn send_off_dead_letters(&mut self, command: &Receive, max: usize) {
         if command.receives_max == 0 || command.dead_letters.is_empty() {
             return;
@@ -117,7 +120,7 @@ impl Queue {
         }
     }
 
-    /// Deliveries of messages that are here, with where to find what they lack.
+    /// Pairs deliveries with the file locations of their evicted payloads.
     pub(super) fn unread(&self, delivered: Vec<Delivered>) -> Unread {
         let stored = |delivered: &Delivered| {
             let message = self.backlog.get(delivered.receipt?.sequence)?;
@@ -132,7 +135,7 @@ impl Queue {
         Unread { missing: missing.collect(), delivered }
     }
 
-    /// An answer, or what it takes to complete it.
+    /// Returns the answer if it is complete. Otherwise the error holds the payloads to read first.
     pub(super) fn complete(&self, answer: QueueAnswer) -> Result<QueueAnswer, UnreadReply> {
         match answer {
             QueueAnswer::Received(received)
@@ -144,7 +147,8 @@ impl Queue {
         }
     }
 
-    /// Evicts payloads that are now in files, except the first `front`, which are delivered next.
+    /// Evicts payloads that are now in files. Those of the first `front` sequences stay in memory,
+    /// because they are delivered next.
     pub(super) fn release_payloads(&mut self, stored: Vec<(u64, Stored)>, front: u64) {
         let first = self.backlog.iter().next().map_or(0, |(sequence, _)| sequence);
         let sequences = stored.iter().map(|(sequence, _)| *sequence).collect();
@@ -156,11 +160,11 @@ impl Queue {
     }
 }
 
-/// Deliveries, some of which lack their payloads.
+/// Deliveries whose evicted payloads must still be read from files.
 #[derive(Clone)]
 pub struct Unread {
     delivered: Vec<Delivered>,
-    /// The positions of those deliveries, and their payloads' locations.
+    /// The index of each incomplete delivery, and the location of its payload.
     missing: Vec<(usize, Stored)>,
 }
 
@@ -181,7 +185,7 @@ impl FromFiles for Unread {
     }
 }
 
-/// A reply to a receive with deliveries that are not complete yet.
+/// A reply to a receive that waits for payloads from files.
 pub(super) struct UnreadReply(Unread);
 
 impl PendingReply for UnreadReply {
@@ -227,7 +231,7 @@ mod tests {
         };
         assert_eq!(receive(3_000, &["a"]), ["b"]);
         assert_eq!(receive(3_000, &["a"]), [""; 0]);
-        // The timeout has ended, and no command has come since.
+        // The timeout has ended, but no batch has processed its timer yet.
         assert_eq!(receive(4_000, &["a"]), ["b"]);
         assert_eq!(receive(4_000, &["b"]), ["a", "a"]);
     }

@@ -1,13 +1,13 @@
-//! Retention. Expired messages become unreachable at once, and each batch drops a bounded number of
-//! them, oldest first.
+//! Drops the messages that have outlived the queue's retention period.
 //!
-//! The remainder is *stale*: every command ignores it, but it still blocks its FIFO group. So the
-//! leader proposes [`Expire`](crate::command::queue::Expire) until one batch can drop the rest, and
-//! only then a receive.
+//! A whole backlog may expire at once, so each batch drops only a bounded number, oldest first. An
+//! expired message that is not yet dropped is *stale*. Every command ignores it, but it still
+//! blocks its FIFO group. So before a receive, the leader proposes
+//! [`Expire`](crate::command::queue::Expire) until one batch can drop the rest.
 //!
-//! A longer retention does not revive expired messages, as in SQS. Messages that were moving
-//! between queues at that time are exempt. A message that arrives already expired stays until the
-//! next batch.
+//! As in SQS, a longer retention does not revive expired messages. Messages in transit between
+//! queues at that time are exempt. A message that arrives already expired stays until the next
+//! batch.
 
 use std::borrow::Cow;
 
@@ -22,11 +22,11 @@ use crate::command::queue::{Outcomes, QueueAnswer, QueueCommand, QueueOp};
 
 /// The limit on expired messages that one batch drops.
 pub const EXPIRED_MAX: usize = 4_096;
-/// Above this, a batch may leave some expired messages by the time it is applied.
+/// With more expired messages than this, a batch that is proposed now may not drop them all.
 const EXPIRED_MANY: usize = EXPIRED_MAX / 2;
 
 impl Queue {
-    /// Drops what is too old, as far as one batch may.
+    /// Drops up to `EXPIRED_MAX` expired messages.
     pub(super) fn drop_expired(&mut self, now: Millis) {
         if let Some(until) = self.expired_until(now) {
             let dropped = self.backlog.drop_sent(until, EXPIRED_MAX);
@@ -39,21 +39,22 @@ impl Queue {
         }
     }
 
-    /// Before the settings change, fixes the cutoff: expired messages stay expired.
+    /// Saves the expiry cutoff before the settings change, so that expired messages stay expired.
     pub(super) fn leave_gone(&mut self) {
         let until = self.expired_until(self.judged_at);
         self.gone_until = until.filter(|until| self.backlog.sent_until(*until).next().is_some());
     }
 
-    /// Lowers the cutoff for an arriving message. Reviving some expired messages is better than
-    /// losing it.
+    /// Lowers the saved cutoff below an arriving message's send time. This may revive some expired
+    /// messages, which is better than losing the new one.
     pub(super) fn spare(&mut self, sent: Millis) {
         if self.gone_until.is_some_and(|until| sent <= until) {
             self.gone_until = sent.0.checked_sub(1).map(Millis);
         }
     }
 
-    /// Whether the batch starts with newer settings. They then decide what has expired.
+    /// Returns whether messages have expired and the batch starts with newer settings. Those
+    /// settings then decide what has expired.
     pub(super) fn begins_with_newer_settings(&self, now: Millis, batch: &Batch) -> bool {
         if !self.has_expired(now) {
             return false;
@@ -71,50 +72,52 @@ impl Queue {
         QueueAnswer::Outcomes(Outcomes::default())
     }
 
-    /// Whether a message is as good as dropped: too old by the machine's own time.
+    /// Returns whether a message has expired at the machine's time, and only waits to be dropped.
     pub(super) fn is_stale(&self, message: &Message) -> bool {
         message.state() != MessageState::Leaving && self.is_expired(message, self.clock.now())
     }
 
-    /// A message, unless it is stale.
+    /// Returns a message, unless it is stale.
     pub(super) fn within_reach(&self, sequence: u64) -> Option<Cow<'_, Message>> {
         let message = self.backlog.get(sequence)?;
         (!self.is_stale(&message)).then_some(message)
     }
 
-    /// The number of stale messages in each state.
+    /// Counts the stale messages in each state.
     pub(super) fn stale_places(&self) -> StateCounts {
         self.expired_places(self.clock.now())
     }
 
-    /// Whether a batch at `now` would find anything to drop.
+    /// Returns whether a batch at `now` would drop any message.
     pub fn has_expired(&self, now: Millis) -> bool {
         self.expired(self.clock.clamp(now)).next().is_some()
     }
 
-    /// Whether a batch at `now`, or soon after, may find more to drop than it may.
+    /// Returns whether a batch at `now`, or soon after, may be unable to drop all expired messages.
     pub fn has_much_expired(&self, now: Millis) -> bool {
         self.expired_places(self.clock.clamp(now)).total() > EXPIRED_MANY
     }
 
-    /// Whether a message is too old at `now`. What is on its way elsewhere may be so, and stays.
+    /// Returns whether a message has expired at `now`. Messages in the outbox are kept even after
+    /// they expire.
     pub(super) fn is_expired(&self, message: &Message, now: Millis) -> bool {
         self.expired_until(now).is_some_and(|until| message.payload().sent() <= until)
     }
 
-    /// Messages that are too old at `now` but still here, the oldest first.
+    /// Returns the messages that have expired at `now` but are not yet dropped, oldest first.
     pub(super) fn expired(&self, now: Millis) -> impl Iterator<Item = (u64, Cow<'_, Message>)> {
         let until = self.expired_until(now).into_iter();
         until.flat_map(|until| self.backlog.sent_until(until))
     }
 
-    /// The number of expired messages in each state.
+    /// Counts the expired messages in each state.
     pub(super) fn expired_places(&self, now: Millis) -> StateCounts {
         let until = self.expired_until(now);
         until.map_or_else(StateCounts::default, |until| self.backlog.count_sent(until))
     }
 
-    /// When the oldest message was sent that is neither too old at `now` nor on its way elsewhere.
+    /// Returns the earliest send time of a message that is neither expired at `now` nor in the
+    /// outbox.
     pub(super) fn oldest_at(&self, now: Millis) -> Option<Millis> {
         match self.expired_until(now) {
             Some(until) => self.backlog.oldest_after(until),
@@ -122,7 +125,7 @@ impl Queue {
         }
     }
 
-    /// The latest send time that has expired at `now`, if any has.
+    /// Returns the expiry cutoff at `now`: messages sent by that time have expired.
     fn expired_until(&self, now: Millis) -> Option<Millis> {
         let too_old = now.0.checked_sub(self.settings.retention.0).map(Millis);
         too_old.max(self.gone_until)
@@ -146,12 +149,12 @@ mod tests {
     const RETENTION: u64 = 60_000;
     const MESSAGES: usize = 2 * EXPIRED_MAX + 100;
 
-    /// How many messages a receive gets.
+    /// Receives up to ten messages, and returns their number.
     fn received(queue: &mut Queue, now_ms: u64) -> usize {
         receive(queue, now_ms, 10, 2 * RETENTION).len()
     }
 
-    /// A queue with a long backlog, sent at 1 s.
+    /// Builds a queue with more messages than two batches can drop, all sent at 1 s.
     fn backlog() -> Queue {
         let mut queue = queue(RETENTION);
         send(&mut queue, 1_000, MESSAGES);
@@ -171,7 +174,7 @@ mod tests {
         assert_eq!(MESSAGES + 3 - left, EXPIRED_MAX, "dropped by one batch");
         assert_eq!(visible(&queue), 3);
 
-        // A receipt of what is gone is worth nothing, be it dropped or not.
+        // The receipt of an expired message is invalid, even before the message is dropped.
         let receipt = Receipt { sequence: MESSAGES as u64, delivery: 1 };
         let entry = VisibilityEntry { receipt: Some(receipt), visibility_ms: 1_000 };
         let change = ChangeVisibility { entries: vec![entry] };
@@ -237,7 +240,7 @@ mod tests {
         configure(&mut queue, now + 1, 100 * RETENTION);
         for _ in 0..2 {
             assert_eq!(queue.counts(Millis(now + 1)).visible, 3);
-            // What was remembered of it is part of the state.
+            // The saved cutoff survives a reload from rows.
             let rows = queue.rows().into_iter().map(|row| (row.key, row.value.encode()));
             queue = Queue::load(rows, Vec::new()).unwrap();
         }
@@ -245,8 +248,8 @@ mod tests {
         assert_eq!((queue.backlog.len(), queue.gone_until), (3, None));
     }
 
-    /// A partition that had nothing to do hears of the settings too late to say when they were
-    /// made.
+    /// An idle partition learns of new settings late, and cannot know when they were made. So it
+    /// keeps the messages that it had not yet found expired.
     #[test]
     fn a_longer_retention_that_comes_first_spares_what_was_not_found_to_be_too_old() {
         let mut queue = backlog();

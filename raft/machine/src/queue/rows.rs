@@ -1,7 +1,8 @@
-//! Converts a queue partition to rows and back.
+//! Converts a queue partition to rows (keys and values) and back, for checkpoints and snapshots.
 //!
-//! A large cut is taken in portions, with entries applied in between. A row that changes again
-//! appears in a later portion, so the latest version of each row forms the cut.
+//! A checkpoint writes a *delta*: the rows that changed since the previous one. A large delta is
+//! taken in portions, so that the replica can apply entries in between. A row that changes again
+//! appears in a later portion, whose version wins. A snapshot instead scans all rows, in parts.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -32,25 +33,26 @@ use crate::queue::{Settings, Totals, attempts, dedup};
 use crate::scan::ScanCursor;
 use crate::tables;
 
-/// The version of the rows' format. Rises when older code could no longer read them.
+/// The version of the rows' format. It rises when older code could no longer read them.
 const FORMAT: u32 = 1;
 
-/// A backlog of more messages is long. It wants a checkpoint after as many changes of one kind.
+/// A backlog with more messages than this is long. It wants a checkpoint after this many changes of
+/// one kind.
 const LONG: usize = 65_536;
 /// Messages of this mean size are large. They cost more to write than to replay, so the engine
 /// decides by their bytes when to write them.
 const LARGE_BYTES: u64 = 512;
 
-/// Changes since the last cut that the parts do not track themselves.
+/// The changes since the last delta that no other part of the queue tracks.
 #[derive(Default)]
 pub(super) struct SinceCut {
-    /// All messages went at once.
+    /// Whether a purge has removed all messages, so that the next delta replaces all rows.
     pub(super) clear: bool,
-    /// The meta row of the last cut.
+    /// The last saved meta row. A delta omits the row if it is unchanged.
     meta: Option<MetaRecord>,
 }
 
-/// Settings and counters.
+/// The meta row, which holds the partition's settings and counters.
 #[derive(Clone, PartialEq, prost::Message)]
 struct MetaRecord {
     #[prost(uint32, tag = "1")]
@@ -77,8 +79,8 @@ struct MetaRecord {
     outbox: u64,
     #[prost(uint64, tag = "12")]
     attempts_end: u64,
-    /// Standard queues: the tenants of the last deliveries, the oldest first; empty for a message
-    /// without a group.
+    /// The tenants of a standard queue's last deliveries, oldest first. An empty name stands for a
+    /// message without a group.
     #[prost(string, repeated, tag = "13")]
     recent: Vec<String>,
     #[prost(uint32, tag = "14")]
@@ -106,8 +108,8 @@ impl Queue {
         rows
     }
 
-    /// In the order of a scan; messages come last, so that they arrive in the order
-    /// of their sequences.
+    /// Starts a scan. The tables are in the order of `read_rows`. Messages come last, so that they
+    /// arrive in sequence order.
     pub(super) fn cursor(&self) -> ScanCursor {
         ScanCursor::of(vec![
             self.invocations.saved_end(),
@@ -176,12 +178,13 @@ impl Queue {
         delta
     }
 
-    /// Everything, as after a purge: all messages count as new.
+    /// Takes a delta that replaces all rows. After a purge, all remaining messages count as new.
     fn cut_whole(&mut self) -> (Delta, DeferredRows) {
         let mut later = self.invocations.take_whole();
         later.append(self.deduplication.take_whole());
         later.append(self.attempts.take_whole());
-        // The remaining rows changed since the purge, except some about other queues and tasks.
+        // All remaining messages and outbox entries are in the changes. Inbox and move rows may be
+        // older than the purge, so they are added in full.
         let changes = self.cut_changes();
         let of_messages = |row: &Row| {
             let table = row.key.first();
@@ -283,7 +286,7 @@ impl Queue {
         })
     }
 
-    /// Takes about `rows_max` changed rows. `None` if the final cut is due.
+    /// Takes about `rows_max` changed rows. Returns `None` when it is time for the final portion.
     pub(super) fn cut_portion(&mut self, rows_max: usize) -> Option<Delta> {
         if self.since_cut.clear || self.changed_rows() <= rows_max {
             return None;
@@ -304,7 +307,7 @@ impl Queue {
         Some(delta)
     }
 
-    /// Messages that came since the last cut, the oldest first.
+    /// Adds up to `max` messages to the delta that are not yet in any, in sequence order.
     fn take_new(&mut self, max: usize, delta: &mut Delta) {
         let begin = self.backlog.changes.saved_end;
         let mut end = self.next_sequence;
@@ -320,8 +323,8 @@ impl Queue {
         self.backlog.changes.saved_end = end;
     }
 
-    /// Whether a long backlog has changed enough for a checkpoint, however short its log is. Only a
-    /// checkpoint makes messages cold, and a restart must repeat all that came after it.
+    /// Returns whether a long backlog has changed enough for a checkpoint, however short its log
+    /// is. Only a checkpoint makes messages cold, and a restart must replay all later entries.
     pub fn wants_checkpoint(&self) -> bool {
         let changes = &self.backlog.changes;
         let new = self.next_sequence.saturating_sub(changes.saved_end) as usize;
@@ -354,8 +357,8 @@ pub(super) fn message_row((sequence, message): (u64, Cow<'_, Message>)) -> Row {
     }
 }
 
-/// It is the first of all rows, so that a state of another format is recognized before anything
-/// else is read.
+/// Decodes the meta row. It is the first row, so an unknown format is reported before any other row
+/// is read.
 fn decode_meta(value: Bytes) -> Result<MetaRecord, LoadError> {
     let meta =
         MetaRecord::decode(value).map_err(|error| LoadError::undecodable(tables::META, error))?;

@@ -1,7 +1,8 @@
-//! Describe and Select: an operator redrives, deletes or releases single messages.
+//! Lets an operator redrive, delete or release single messages, chosen by their sequences.
 //!
-//! A redrive puts a message into the outbox, where no command can select it again. So it moves
-//! once. All outcomes are decided before anything changes, so a dry run reports the same ones.
+//! `Describe` reads what the caller needs to choose a target for each message, and `Select` acts. A
+//! redrive puts a message into the outbox, where it cannot be redriven again, so it moves once. All
+//! outcomes are decided before anything changes, so a dry run reports the same ones.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -108,7 +109,8 @@ impl Queue {
         id
     }
 
-    /// The rest of a FIFO batch would go on holding the group, so it is released too.
+    /// Makes a message visible. The other in-flight messages of its FIFO group are released too,
+    /// because they would still block the group.
     fn end_visibility_timeout(&mut self, sequence: u64) {
         let held = match self.settings.fifo {
             true => self.in_flight_with(sequence).collect(),
@@ -119,7 +121,7 @@ impl Queue {
         }
     }
 
-    /// The messages in flight in a message's FIFO group, in order.
+    /// Returns the in-flight messages of a message's FIFO group, in order.
     fn in_flight_with(&self, sequence: u64) -> impl Iterator<Item = u64> {
         let group = match (&self.backlog.order, self.backlog.get(sequence)) {
             (DeliveryOrder::Fifo(groups), Some(message)) => groups.get(message.payload().group()),
@@ -142,7 +144,7 @@ impl Queue {
     }
 }
 
-/// Payloads by sequence. They are read one at a time, because each can have a mebibyte.
+/// The payloads that a `Describe` must read. It reads one at a time, because each can be 1 MiB.
 struct Undescribed(Vec<(u64, Payload)>);
 
 impl PendingReply for Undescribed {

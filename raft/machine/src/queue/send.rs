@@ -1,11 +1,11 @@
-//! Commands that add messages, or decide whether they may be added.
+//! The commands that add messages to a partition, or prevent a message from being added twice.
 //!
-//! - Send appends messages, except duplicates.
-//! - Accept takes messages from another partition's outbox, each once ([`crate::base::outbox`]).
-//! - [`Claim`] deduplicates across the partitions of a FIFO queue.
-//! - Fence settles a send from before the queue gained partitions. Its retry now maps elsewhere,
-//!   while the first attempt may still be on its way here. Fence returns that attempt's reply, or
-//!   ensures that it never takes effect.
+//! - `Send` appends messages. A FIFO queue skips those with a known deduplication id.
+//! - `Accept` takes each message of another group's outbox once ([`crate::base::outbox`]).
+//! - [`Claim`] assigns a deduplication id to one partition, to deduplicate across a FIFO queue.
+//! - `Fence` resolves a send from before the queue gained partitions. The retry now maps to another
+//!   partition, while the first attempt may still reach this one. A fence returns that attempt's
+//!   reply, or ensures that the attempt never takes effect.
 
 use raft_types::Millis;
 use raft_types::planted::{Bug, POISON, draw, planted};
@@ -33,7 +33,8 @@ impl Queue {
         QueueAnswer::Sent(Sent { entries: entries.collect() })
     }
 
-    /// Adds a message, or finds the one that it repeats. An entry of the same command counts too.
+    /// Adds a message, or returns the original of a duplicate. The original may be in the same
+    /// command.
     fn send_once(&mut self, context: ApplyContext, entry: &SendEntry) -> Original {
         if !self.settings.fifo || entry.deduplication_id.is_empty() {
             return self.add(context, entry);
@@ -71,20 +72,23 @@ impl Queue {
             delay => MessageState::Delayed(context.now.after(Millis(delay))),
         };
         self.backlog.add(sequence, Message::new(payload, state));
-        // Standard queues with groups may be deliveries.
+        // SNS keeps its deliveries to endpoints in such queues, and its worker must be woken.
         if !self.settings.fifo && !entry.group.is_empty() {
             self.wakes.insert(Wake::Arrived);
         }
         Original { id, sequence }
     }
 
-    /// The send is unknown here. Caching this reply keeps it from ever taking effect.
+    /// Fences a send that has no cached reply. This reply is then cached under the send's
+    /// invocation id, so the send never takes effect.
     pub(super) fn fence(&self) -> QueueAnswer {
         QueueAnswer::Rejected(Outcome::Fenced.into())
     }
 
-    /// A claim lives in the window of deduplication ids, so it expires and is purged with them. It
-    /// has the partition's place where a message has its sequence.
+    /// Assigns each deduplication id to the first partition that claims it.
+    ///
+    /// A claim is stored among the deduplication ids, so it expires and is purged with them. Its
+    /// `sequence` field holds the partition's index.
     pub(super) fn claim(&mut self, context: ApplyContext, command: &Claim) -> QueueAnswer {
         let (known, now) = (&mut self.deduplication, context.now);
         let holders = command.entries.iter().map(|entry| {
@@ -118,7 +122,8 @@ impl Queue {
         QueueAnswer::Outcomes(Outcomes { outcomes: vec![Outcome::Done.into()] })
     }
 
-    /// A message from another queue is not deduplicated: it was already accepted once.
+    /// Adds a message from another group. A topic's message is treated as a send. A queue's message
+    /// is not deduplicated, because it was already accepted once.
     fn take_in(&mut self, context: ApplyContext, message: &Incoming) {
         if message.published {
             self.send_once(
@@ -135,8 +140,8 @@ impl Queue {
         }
         let sequence = self.next_sequence;
         self.next_sequence += 1;
-        // SQS: a dead letter's age counts from its first sending on standard queues, from its move
-        // on FIFO queues.
+        // As in SQS, a dead letter keeps its send time on a standard queue. On a FIFO queue, its
+        // age counts from the move.
         let (id, sent) = if message.made_new {
             (message_id(context.seed, context.now, sequence), context.now)
         } else {
@@ -165,7 +170,7 @@ impl Queue {
     }
 }
 
-/// Whether an answer says that a send never takes effect.
+/// Returns whether an answer says that a send will never take effect.
 pub(super) fn is_fenced(answer: &QueueAnswer) -> bool {
     *answer == QueueAnswer::Rejected(Outcome::Fenced.into())
 }

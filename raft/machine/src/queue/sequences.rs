@@ -1,12 +1,14 @@
-//! An ordered set of sequences, in which neighbours cost a few bits each.
+//! An ordered set of sequences, stored as a sparse bitmap.
+//!
+//! A standard queue keeps its ready messages in such sets (`fair.rs`). Their sequences are mostly
+//! consecutive, so a long backlog costs only a few bits for each message.
 
 use std::collections::btree_map::{self, BTreeMap, Entry};
 use std::ops::Range;
 
-/// A set of sequences.
 #[derive(Default)]
 pub(super) struct Sequences {
-    /// A bit for each sequence, by the sequence divided by 64. No word is zero.
+    /// One bit for each sequence, in words keyed by `sequence / 64`. No word is zero.
     words: BTreeMap<u64, u64>,
     len: usize,
 }
@@ -57,7 +59,7 @@ impl Sequences {
     }
 }
 
-/// The sequences of a set, in order.
+/// Iterates over a set in ascending order.
 pub(super) struct Iter<'a> {
     words: btree_map::Iter<'a, u64, u64>,
     /// The current word's first sequence, and its remaining bits.

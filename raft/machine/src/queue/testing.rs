@@ -1,4 +1,6 @@
-//! Helpers for the unit tests of queues.
+//! Helpers that drive a `Queue` directly in unit tests, without Raft.
+//!
+//! Each helper applies one command as its own batch, at a time that the test chooses.
 
 use bytes::Bytes;
 use prost::Message as _;
@@ -9,14 +11,14 @@ use crate::command::queue::{
     Configure, Delivered, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receive, Send, SendEntry,
 };
 
-/// A queue at 1 s, with this retention.
+/// Creates a standard queue with this retention, whose clock is at 1 s.
 pub(super) fn queue(retention_ms: u64) -> Queue {
     let mut queue = Queue::new();
     configure(&mut queue, 1_000, retention_ms);
     queue
 }
 
-/// Another retention.
+/// Changes the queue's retention.
 pub(super) fn configure(queue: &mut Queue, now_ms: u64, retention_ms: u64) {
     let configure = Configure {
         version: queue.config_version() + 1,
@@ -27,7 +29,7 @@ pub(super) fn configure(queue: &mut Queue, now_ms: u64, retention_ms: u64) {
     apply(queue, now_ms, QueueOp::Configure(configure));
 }
 
-/// A batch of one command.
+/// Applies a batch of one command, and returns its answer.
 pub(super) fn apply(queue: &mut Queue, now_ms: u64, op: QueueOp) -> QueueAnswer {
     let command = QueueCommand { invocation: Bytes::new(), op: Some(op) };
     let mut replies = queue.apply_batch(&Batch {
@@ -40,14 +42,13 @@ pub(super) fn apply(queue: &mut Queue, now_ms: u64, op: QueueOp) -> QueueAnswer 
     answer.unwrap_or_else(|| panic!("{reply:?}"))
 }
 
-/// So many messages, all alike.
+/// Sends this number of identical messages.
 pub(super) fn send(queue: &mut Queue, now_ms: u64, messages: usize) {
     let entry = SendEntry { body: "m".into(), ..SendEntry::default() };
     let entries = vec![entry; messages];
     apply(queue, now_ms, QueueOp::Send(Send { entries }));
 }
 
-/// What a receive gets.
 pub(super) fn receive(
     queue: &mut Queue,
     now_ms: u64,

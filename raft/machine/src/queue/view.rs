@@ -1,8 +1,8 @@
-//! Read-only queries on a partition: whether a receive is worth proposing, when to check again, and
-//! metrics.
+//! Read-only queries on a queue partition, for long polls and metrics.
 //!
-//! Timers advance only with a batch. So a reader passes the current time, and learns what a batch
-//! would find then.
+//! A receive costs a log entry. So the leader first asks here whether it would find a message, and
+//! otherwise when to check again. Timers and retention advance only with a batch. A reader
+//! therefore passes the current time, and learns what a batch would find then.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -19,23 +19,22 @@ use crate::base::idempotency;
 use crate::base::message::{Message, MessageState};
 use crate::command::queue::Receipt;
 
-/// Messages too old that are looked at to find which groups of a FIFO queue they free: what two
-/// batches leave, and more.
+/// The limit on expired messages that a query examines to find the FIFO groups that they unlock.
 const EXPIRED_SEEN_MAX: usize = 2 * EXPIRED_MAX;
 
 /// The number of messages in each state, excluding expired ones.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MessageCounts {
-    /// Neither in flight nor delayed; on FIFO queues also those that their group holds back.
+    /// Messages that are neither in flight nor delayed, even if their FIFO group is locked.
     pub visible: u64,
-    /// Handed out and invisible.
+    /// Messages that a consumer holds, or that are in the outbox.
     pub in_flight: u64,
-    /// Not yet visible for the first time.
+    /// Messages whose initial delay has not ended.
     pub delayed: u64,
 }
 
 impl Queue {
-    /// Whether a receive at `now` would find a message (the limit of messages in flight aside).
+    /// Returns whether a receive at `now` would find a message, ignoring the in-flight limit.
     pub fn has_visible(&self, now: Millis) -> bool {
         let DeliveryOrder::Standard(ready) = &self.backlog.order else {
             return self.visible_count(now) > 0;
@@ -57,15 +56,15 @@ impl Queue {
         ready.has_except(passed_over) || due.any(|(_, message)| is_taken(message.payload().group()))
     }
 
-    /// How many partitions the queue has, as far as this one knows.
+    /// Returns the queue's number of partitions, according to this partition's settings.
     pub fn partitions(&self) -> u32 {
         self.settings.partitions
     }
 
-    /// How many more messages consumers may have at `now`.
+    /// Returns how many more deliveries the in-flight limit allows at `now`. It may underestimate.
     pub fn room(&self, now: Millis) -> u64 {
         let in_flight = if self.backlog.in_flight() < MAX_IN_FLIGHT {
-            // Time can only make it less.
+            // Timers can only lower this count, so it is a safe and cheap bound.
             self.backlog.in_flight() as u64
         } else {
             self.counts(now).in_flight
@@ -73,14 +72,16 @@ impl Queue {
         (MAX_IN_FLIGHT as u64).saturating_sub(in_flight)
     }
 
-    /// Whether consumers have as many messages at `now` as they may.
+    /// Returns whether the in-flight limit is reached at `now`.
     pub fn is_full(&self, now: Millis) -> bool {
         self.room(now) == 0
     }
 
-    /// The number of single-message receives that would succeed at `now`: visible messages, or open
-    /// groups on a FIFO queue. The cost grows with the timers ended since the last batch. During a
-    /// mass expiry some groups may be counted in their old state.
+    /// Counts the single-message receives that would succeed at `now`: visible messages, or open
+    /// groups on a FIFO queue.
+    ///
+    /// The cost grows with the timers ended since the last batch. During a mass expiry, some groups
+    /// may be counted in their old state.
     pub fn visible_count(&self, now: Millis) -> u64 {
         let now = self.clock.clamp(now);
         let due = self.due(now).filter(|(_, message)| !self.is_expired(message, now));
@@ -103,12 +104,12 @@ impl Queue {
         count as u64
     }
 
-    /// The next instant after `now` at which an invisible message may become receivable; before
-    /// that, only a command changes what a receive finds.
+    /// Returns the next time after `now` at which a hidden message may become receivable. Until
+    /// then, only a command can make one receivable.
     pub fn next_change(&self, now: Millis) -> Option<Millis> {
         let now = self.clock.clamp(now);
         let timer = self.backlog.timers.next_after(now);
-        // Age also frees a FIFO group, when it ends a message that locks or delays it.
+        // Retention also unlocks a FIFO group, when it drops an in-flight or delayed message.
         let hides_some = self.backlog.in_flight() + self.backlog.delayed() > 0;
         let expiry = (self.settings.fifo && hides_some)
             .then(|| self.oldest_at(now))
@@ -117,7 +118,7 @@ impl Queue {
         timer.into_iter().chain(expiry).min()
     }
 
-    /// The number of messages in each state at `now`.
+    /// Counts the messages in each state at `now`.
     pub fn counts(&self, now: Millis) -> MessageCounts {
         self.counts_within(now, usize::MAX)
     }
@@ -144,52 +145,52 @@ impl Queue {
         MessageCounts { visible: total - in_flight - delayed, in_flight, delayed }
     }
 
-    /// The version of the settings in force; 0 before the first ones.
+    /// Returns the version of the current settings, or 0 before the first `Configure`.
     pub fn config_version(&self) -> u64 {
         self.settings.version
     }
 
-    /// Whether it orders by message group.
+    /// Returns whether the partition belongs to a FIFO queue.
     pub fn is_fifo(&self) -> bool {
         self.settings.fifo
     }
 
-    /// When the oldest message was sent, by the machine's own time.
+    /// Returns the send time of the oldest message that is unexpired at the machine's time.
     pub fn oldest_sent(&self) -> Option<Millis> {
         self.oldest_at(self.clock.now())
     }
 
-    /// The approximate bytes of the messages, in memory or in files.
+    /// Estimates the bytes of all messages, in memory or in files.
     pub fn approximate_bytes(&self) -> u64 {
         self.backlog.bytes()
     }
 
-    /// The number of messages that are only in a summary (`messages.rs`).
+    /// Counts the messages that exist only in a chunk summary (`messages.rs`).
     pub fn cold_count(&self) -> u64 {
         self.backlog.cold()
     }
 
-    /// Whether a command with this invocation was answered and is remembered. A receive with such
-    /// an invocation is worth proposing even if nothing is visible.
+    /// Returns whether a reply is cached for this invocation id. The leader proposes such a receive
+    /// even if nothing is visible, because it is a retry.
     pub fn knows_invocation(&self, invocation: &[u8]) -> bool {
         idempotency::key(invocation).is_some_and(|key| self.invocations.get(&key).is_some())
     }
 
-    /// Messages whose timer has run out but has not been worked off.
+    /// Returns the messages whose deadlines have passed, but which no batch has made ready yet.
     pub(super) fn due(&self, now: Millis) -> impl Iterator<Item = (u64, Cow<'_, Message>)> {
         let due = self.backlog.timers.due(now);
         due.filter_map(|sequence| Some((sequence, self.backlog.get(sequence)?)))
     }
 
-    /// Whether a batch at `now` would find a group open.
+    /// Returns whether a batch at `now` would find the group's first unexpired message ready.
     fn opens(&self, group: &MessageGroup, now: Millis) -> bool {
         let members = group.members().filter_map(|sequence| self.backlog.get(sequence));
         let mut remaining = members.filter(|message| !self.is_expired(message, now));
         remaining.next().is_some_and(|first| first.state().is_ready_at(now))
     }
 
-    /// The statistics at `now`. At most `changes_max` timers that ended since the last batch are
-    /// taken into account.
+    /// Returns the statistics at `now`. They reflect at most `changes_max` timers that ended since
+    /// the last batch.
     pub fn stats(&self, now: Millis, changes_max: usize) -> QueueStats {
         let now = self.clock.clamp(now);
         QueueStats {
@@ -200,7 +201,7 @@ impl Queue {
         }
     }
 
-    /// The receipts of messages whose visibility timeout ends `within` this time and was never
+    /// Returns the receipts whose visibility timeouts end `within` this time and were never
     /// changed.
     pub fn unanswered(&self, now: Millis, within: Millis) -> Vec<Receipt> {
         let now = self.clock.clamp(now);
@@ -217,29 +218,28 @@ impl Queue {
     }
 }
 
-/// Messages that came and went since this replica was opened. No part of the state: a replica that
-/// starts again, or is given a state, begins at zero.
+/// Counters for metrics. They are not replicated, and start at zero when a replica opens or
+/// installs a snapshot.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Totals {
     /// Messages sent, excluding duplicates and arrivals from other queues.
     pub sent: u64,
-    /// Deliveries.
+    /// Deliveries to consumers, including repeated ones of the same message.
     pub received: u64,
     /// Messages deleted by consumers.
     pub deleted: u64,
-    /// Dropped because of their age.
+    /// Messages dropped by retention.
     pub expired: u64,
 }
 
-/// Statistics of a partition.
+/// A partition's figures for metrics.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct QueueStats {
     /// Messages by state.
     pub counts: MessageCounts,
-    /// When the oldest message was sent, apart from those that are past their retention or on their
-    /// way to another queue.
+    /// The send time of the oldest message that is neither expired nor in the outbox.
     pub oldest_sent: Option<Millis>,
-    /// Messages past their retention that are still held. They are in no other number.
+    /// Expired messages that are not yet dropped. No other figure includes them.
     pub expired: u64,
     /// Totals since the replica opened.
     pub totals: Totals,
@@ -281,8 +281,7 @@ mod tests {
         assert_eq!(oldest(11_999, 100), Some(Millis(2_000)));
         assert_eq!(oldest(12_000, 100), Some(Millis(8_000)));
         assert_eq!(oldest(18_000, 100), None);
-        // Three of four are back, and the rest is not looked at. What is too old always counts as
-        // gone.
+        // The limit covers only three of the four due timers. Expired messages never count.
         assert_eq!(queue.stats(Millis(9_500), 3).counts.in_flight, 1);
         let bounded = queue.stats(Millis(12_000), 3);
         assert_eq!((bounded.counts.visible, bounded.counts.in_flight), (2, 0));
@@ -306,7 +305,7 @@ mod tests {
         assert_eq!(unanswered(2_000, 29_999), []);
         // They are visible again.
         assert_eq!(unanswered(32_000, 30_000), []);
-        // Time does not go back.
+        // A time before the machine's clock is treated as the machine's time.
         assert_eq!(unanswered(0, 30_000), [first, second]);
     }
 }

@@ -1,4 +1,8 @@
-//! Loads a backlog chunk by chunk, so that its messages are never all hot.
+//! Rebuilds a backlog from a checkpoint, with little memory.
+//!
+//! A checkpoint has messages as single rows and as *chunks*, which list many messages of one
+//! payload file. The loader merges both by sequence. It makes each chunk's messages cold
+//! (`messages.rs`) before it reads the next, so a long backlog is never in memory in full form.
 
 use std::ops::Range;
 
@@ -10,7 +14,7 @@ use crate::base::row::LoadError;
 use crate::queue::delivery_order::DeliveryOrder;
 
 impl Backlog {
-    /// Adds the messages of rows and of ordered chunks. All sequences must be below `end`.
+    /// Adds the messages of `rows` and of the ordered `chunks`. All sequences must be below `end`.
     pub(in crate::queue) fn load(
         &mut self,
         mut rows: Vec<(u64, Message)>,
@@ -59,8 +63,10 @@ impl Backlog {
         Ok(())
     }
 
-    /// Adds a chunk at once, if it is complete, cold, without groups, and within `free`. Returns
-    /// the sequence after it.
+    /// Adds a whole chunk without building its messages, and returns the sequence after it.
+    ///
+    /// Returns `None` unless the chunk is complete, never received, without message groups, in age
+    /// order, and within `unused`.
     fn load_whole(&mut self, chunk: &Chunk, free: Range<u64>) -> Option<u64> {
         let (DeliveryOrder::Standard(ready), Some(summary)) = (&mut self.order, &chunk.summary)
         else {

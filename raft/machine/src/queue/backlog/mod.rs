@@ -1,5 +1,9 @@
-//! The messages of a partition. Every state change goes through here, so that the delivery order,
-//! timers, counts and change list always agree.
+//! The messages of a queue partition, together with every index over them.
+//!
+//! A change of one message affects the delivery order, the timers, the age index and the counts. It
+//! must also reach the next delta, which holds the rows that changed since the last checkpoint.
+//! Every change goes through `Backlog`, so these always agree. The commands in the parent module
+//! decide which changes SQS allows.
 
 use std::borrow::Cow;
 use std::iter::Peekable;
@@ -21,7 +25,7 @@ use crate::queue::redelay::Redelay;
 
 mod load;
 
-/// The messages and their states.
+/// The messages of a partition, and their indexes.
 pub(super) struct Backlog {
     messages: Messages,
     pub(super) order: DeliveryOrder,
@@ -29,23 +33,23 @@ pub(super) struct Backlog {
     in_flight: usize,
     delayed: usize,
     bytes: u64,
-    /// As if all messages were hot.
+    /// The memory that the messages would take if none were cold (`messages.rs`).
     memory_bytes: u64,
     ages: Ages,
-    /// The turn of the message that arrived or came back last.
+    /// The latest position given out in the rotation of FIFO groups.
     pub(super) last_turn: Turn,
     pub(super) outbox: Outbox,
     pub(super) changes: Changes,
 }
 
-/// The changes since the last cut. Messages that came and went in between are omitted.
+/// The changes since the last delta. A message that was added and removed since then is omitted.
 #[derive(Default)]
 pub(super) struct Changes {
-    /// Messages from this sequence on are not in the last cut.
+    /// Messages from this sequence on are not yet in any delta.
     pub(super) saved_end: u64,
-    /// Messages of the last cut that changed since; each once, some of them gone by now.
+    /// Saved messages that have changed. Each is listed once, and may have been removed since.
     pub(super) touched: Vec<u64>,
-    /// Messages of the last cut that are gone.
+    /// Saved messages that have been removed.
     pub(super) gone: Vec<u64>,
 }
 
@@ -70,12 +74,11 @@ impl Backlog {
         self.messages.get(sequence)
     }
 
-    /// All messages by sequence.
+    /// Returns all messages in sequence order.
     pub(super) fn iter(&self) -> impl Iterator<Item = (u64, Cow<'_, Message>)> {
         self.iter_from(0)
     }
 
-    /// Messages from a sequence on.
     pub(super) fn iter_from(&self, sequence: u64) -> impl Iterator<Item = (u64, Cow<'_, Message>)> {
         self.messages.iter_from(sequence)
     }
@@ -92,7 +95,7 @@ impl Backlog {
         self.delayed
     }
 
-    /// Messages that are neither in flight nor delayed.
+    /// Counts the ready messages. Messages in the outbox count as in flight.
     pub(super) fn ready(&self) -> usize {
         self.len() - self.in_flight - self.delayed
     }
@@ -106,12 +109,12 @@ impl Backlog {
         self.memory_bytes - cold * OVERHEAD_BYTES + cold_bytes + self.order.group_bytes()
     }
 
-    /// The number of cold messages.
+    /// Counts the messages that exist only in a chunk summary (`messages.rs`).
     pub(super) fn cold(&self) -> u64 {
         self.messages.cold().0
     }
 
-    /// Makes these messages cold, as far as they can be.
+    /// Makes those of the messages cold that are ready, never received, and stored in a file.
     pub(super) fn freeze(&mut self, mut sequences: Vec<u64>) {
         sequences.sort_unstable();
         for sequence in sequences {
@@ -119,7 +122,7 @@ impl Backlog {
         }
     }
 
-    /// Adds a message with a higher sequence than all before.
+    /// Adds a message. Its sequence must be higher than all earlier ones.
     pub(super) fn add(&mut self, sequence: u64, mut message: Message) {
         let (payload, state) = (message.payload().clone(), message.state());
         message.is_late = self.ages.arrives(payload.sent());
@@ -138,7 +141,6 @@ impl Backlog {
         }
     }
 
-    /// Removes a message.
     pub(super) fn remove(&mut self, sequence: u64) {
         let Some(message) = self.messages.remove(sequence) else {
             return;
@@ -162,7 +164,7 @@ impl Backlog {
         }
     }
 
-    /// Changes a message's state.
+    /// Changes a message's state and updates all indexes.
     pub(super) fn put(&mut self, sequence: u64, state: MessageState) {
         let Some(message) = self.messages.get_mut(sequence) else {
             return;
@@ -200,7 +202,8 @@ impl Backlog {
         }
     }
 
-    /// Evicts a payload if it `may`. For one already evicted, updates its location.
+    /// Replaces a payload by its location in a file, if `may_evict` is set. A payload that is
+    /// already evicted always gets the new location.
     pub(super) fn release(&mut self, sequence: u64, stored: Stored, may: bool) {
         if let Some(message) = self.messages.get_mut(sequence)
             && (may || matches!(message.payload(), Payload::OnDisk(_)))
@@ -211,7 +214,8 @@ impl Backlog {
         }
     }
 
-    /// Changes a message's state at a consumer's request.
+    /// Changes a message's state at a client's request. Its receive attempt can then not be
+    /// repeated.
     pub(super) fn change(&mut self, sequence: u64, state: MessageState) {
         if let Some(message) = self.messages.get_mut(sequence) {
             message.changed = true;
@@ -225,7 +229,7 @@ impl Backlog {
         self.outbox.begin(sequence, target, task, None);
     }
 
-    /// Takes up to `max` messages of the last cut that have changed and still exist.
+    /// Takes up to `max` saved messages that have changed and still exist, for a delta.
     pub(super) fn take_touched(&mut self, max: usize) -> Vec<(u64, Cow<'_, Message>)> {
         let kept = self.changes.touched.len().saturating_sub(max);
         let touched = self.changes.touched.split_off(kept);
@@ -234,13 +238,15 @@ impl Backlog {
                 message.touched = false;
             }
         }
-        // Some were delayed when their payloads were written.
+        // A message that was delayed when its payload was written can only become cold now.
         self.freeze(touched.clone());
         touched.into_iter().filter_map(|s| Some((s, self.messages.get(s)?))).collect()
     }
 
-    /// The same messages in the other kind of line. A queue is of one kind for good, and a leader
-    /// proposes its settings before anything else (`Prelude`): in practice there are none.
+    /// Rebuilds the backlog with FIFO or standard delivery order.
+    ///
+    /// In practice it is empty. A queue never changes its kind, and a leader proposes the settings
+    /// before any other command.
     pub(super) fn into_kind(self, fifo: bool) -> Backlog {
         let mut other = Backlog::new(fifo);
         for (sequence, message) in self.iter() {
@@ -271,8 +277,8 @@ impl Backlog {
         count
     }
 
-    /// Messages that were sent no later than `until`, the oldest first, but not those on their way
-    /// elsewhere. They are the same on each replica.
+    /// Returns the messages sent by `until`, oldest first, except those in the outbox. The order is
+    /// the same on every replica.
     pub(in crate::queue) fn sent_until(
         &self,
         until: Millis,
@@ -284,7 +290,7 @@ impl Backlog {
         by_age.take_while(move |(_, message)| message.payload().sent() <= until)
     }
 
-    /// Counts those messages by state. Cheap even if they are many.
+    /// Counts the messages of `sent_until` by state, without visiting each one.
     pub(in crate::queue) fn count_sent(&self, until: Millis) -> StateCounts {
         let messages = |range: Range<u64>| {
             let here = self.iter_from(range.start);
@@ -296,14 +302,13 @@ impl Backlog {
         self.ages.count(until, messages, late)
     }
 
-    /// When the oldest message was sent that is not on its way elsewhere.
+    /// Returns the earliest send time of a message outside the outbox.
     pub(in crate::queue) fn oldest(&self) -> Option<Millis> {
         let mut all = self.sent_until(Millis(u64::MAX));
         all.next().map(|(_, message)| message.payload().sent())
     }
 
-    /// When the oldest message was sent of those sent after `until` that are not on their way
-    /// elsewhere.
+    /// Returns the earliest send time after `until` of a message outside the outbox.
     pub(in crate::queue) fn oldest_after(&self, until: Millis) -> Option<Millis> {
         let in_order = self.in_order(self.ages.ranges_after(until));
         let mut in_order = in_order.map(|(_, message)| message.payload().sent());
@@ -312,7 +317,7 @@ impl Backlog {
         first.into_iter().chain(late).min()
     }
 
-    /// Messages with sequences in these ranges that are neither late nor on their way elsewhere.
+    /// Returns the messages in these ranges that are neither late (`ages.rs`) nor in the outbox.
     fn in_order(
         &self,
         ranges: impl Iterator<Item = Range<u64>>,
@@ -324,7 +329,7 @@ impl Backlog {
         messages.filter(|(_, message)| !message.is_late && message.state() != MessageState::Leaving)
     }
 
-    /// The messages that a receive takes now, in order.
+    /// Returns the messages that a receive would get now, in order.
     pub(in crate::queue) fn pick(&self, max: usize) -> Vec<u64> {
         self.pick_except(&[], max)
     }
@@ -337,7 +342,7 @@ impl Backlog {
         self.order.pick(passed_over, max, with_consumers, is_ready)
     }
 
-    /// Hands a message out until a time; if that is now, it stays visible.
+    /// Delivers a message and hides it until `until`. If that is `now`, the message stays visible.
     pub(in crate::queue) fn deliver(
         &mut self,
         sequence: u64,
@@ -355,7 +360,7 @@ impl Backlog {
         Some(delivered)
     }
 
-    /// Takes back a message's latest delivery.
+    /// Undoes a message's latest delivery, so that it does not count as a receive.
     pub(super) fn undo_delivery(&mut self, sequence: u64, state: MessageState) {
         if let Some(message) = self.messages.get_mut(sequence) {
             message.undo_delivery();
@@ -363,8 +368,8 @@ impl Backlog {
         self.change(sequence, state);
     }
 
-    /// FIFO: whether a receive of enough messages would take this one from its group now, those
-    /// before it in the group being `with` it.
+    /// Returns whether a FIFO message is next in an unlocked group. Earlier messages of the group
+    /// are ignored if `is_ignored` accepts them.
     pub(in crate::queue) fn is_first(&self, sequence: u64, with: impl Fn(u64) -> bool) -> bool {
         let DeliveryOrder::Fifo(groups) = &self.order else {
             return false;
@@ -377,7 +382,7 @@ impl Backlog {
         })
     }
 
-    /// The tenants of the last deliveries, for a row: [`crate::queue::fair`].
+    /// Returns the tenants of the last deliveries (`fair.rs`), to be saved in the meta row.
     pub(in crate::queue) fn recent(&self) -> Vec<String> {
         match &self.order {
             DeliveryOrder::Standard(ready) => ready.recent(),
@@ -385,15 +390,15 @@ impl Backlog {
         }
     }
 
-    /// Restores the result of [`Backlog::recent`].
+    /// Restores the result of `recent_tenants`.
     pub(in crate::queue) fn load_recent(&mut self, names: &[String]) {
         if let DeliveryOrder::Standard(ready) = &mut self.order {
             ready.load_recent(names);
         }
     }
 
-    /// Makes messages ready whose time has come, the earliest first and at most `max`, unless they
-    /// are to have another delay that is longer. Returns how many it looked at.
+    /// Ends up to `max` due timers, earliest first, and returns their number. Each message becomes
+    /// ready, unless a pending `redelay` gives it a longer delay.
     pub(in crate::queue) fn advance(
         &mut self,
         now: Millis,

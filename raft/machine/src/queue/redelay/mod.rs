@@ -1,8 +1,9 @@
 //! Applies a FIFO queue's new delay to messages that are already delayed, as SQS does.
 //!
-//! That may be 15 minutes of traffic, so each batch handles a portion, in deadline order. The
-//! leader proposes ticks until all are done. A message whose old delay ends first gets the new one
-//! then, so nothing becomes visible early.
+//! Up to 15 minutes of traffic may be delayed, which is too much for one batch. So each batch
+//! handles a portion, in deadline order, and the leader proposes ticks (`Expire`) until all are
+//! done. If a message's old delay ends before its portion comes, it gets the new delay at that
+//! moment. So no message becomes visible early.
 
 use std::ops::Bound;
 
@@ -11,7 +12,7 @@ use raft_types::Millis;
 use super::Queue;
 use crate::base::message::{Message, MessageState};
 
-/// Timers that one batch, or one change of settings, looks at.
+/// The number of timers that one batch, or one change of settings, examines.
 const PORTION: usize = 4_096;
 
 /// The remaining work of a delay change.
@@ -22,21 +23,21 @@ pub(super) struct Redelay {
     /// Messages from this sequence on were sent with the new settings.
     #[prost(uint64, tag = "2")]
     end: u64,
-    /// The first timer that was not looked at yet.
+    /// With `next_sequence`, the first timer that has not been examined yet.
     #[prost(uint64, tag = "3")]
     next_ms: u64,
     #[prost(uint64, tag = "4")]
     next_sequence: u64,
-    /// The last one that may be such a message's.
+    /// The last deadline that can belong to an affected message.
     #[prost(uint64, tag = "5")]
     last_ms: u64,
-    /// When the settings came. What was visible then stays so.
+    /// When the delay changed. A message that was visible then stays visible.
     #[prost(uint64, tag = "6")]
     at_ms: u64,
 }
 
 impl Redelay {
-    /// A message's new state, if the change affects it.
+    /// Returns a message's new state, if the change affects it.
     pub(super) fn state(
         &self,
         sequence: u64,
@@ -53,8 +54,7 @@ impl Redelay {
 }
 
 impl Queue {
-    /// Gives delayed messages another delay, from when they were sent. What is visible already
-    /// stays so.
+    /// Starts to give delayed messages a new delay, which counts from their send times.
     pub(super) fn redelay(&mut self, now: Millis, delay: Millis) {
         self.redelay = self.backlog.timers.last().map(|last| Redelay {
             delay_ms: delay.0,
@@ -66,7 +66,7 @@ impl Queue {
         self.redelay_more(now);
     }
 
-    /// The next portion.
+    /// Applies the new delay to the next portion of timers.
     pub(super) fn redelay_more(&mut self, now: Millis) {
         let Some(mut redelay) = self.redelay.take() else {
             return;

@@ -1,3 +1,8 @@
+//! Tests that a FIFO queue's new delay reaches all delayed messages, in bounded portions.
+//!
+//! Each test delays more than two portions of messages, and then changes the delay. No message may
+//! become visible early, even if the state is reloaded halfway.
+//!
 use super::*;
 use crate::command::queue::{Configure, Expire, QueueOp, Send, SendEntry};
 use crate::queue::testing::{apply, queue, receive};
@@ -20,7 +25,7 @@ fn tick(queue: &mut Queue, now_ms: u64) {
     apply(queue, now_ms, QueueOp::Expire(Expire {}));
 }
 
-/// Messages that were sent at 1 s with a delay of 5 s, each in a group of its own.
+/// Builds a queue whose messages were sent at 1 s with a delay of 5 s, each in its own group.
 fn delayed() -> Queue {
     let mut queue = queue(HOUR);
     set_delay(&mut queue, 1_000, 5_000);
@@ -47,11 +52,11 @@ fn messages_get_a_longer_delay_in_portions_and_none_is_early() {
     set_delay(&mut queue, 2_000, 60_000);
     assert_eq!(with_deadline(&queue, 61_000), PORTION);
     assert!(queue.has_much_due(Millis(2_000)), "a leader has to propose ticks");
-    // What is left to do is part of the state.
+    // The remaining work survives a reload from rows.
     let rows = queue.all_rows().into_iter().map(|row| (row.key, row.value.encode()));
     queue = Queue::load(rows, Vec::new()).unwrap();
 
-    // The old delay ends before anybody proposes one.
+    // The old delay ends before the leader has proposed a tick.
     assert_eq!(receive(&mut queue, 6_000, 10, 1_000).len(), 0);
     while queue.has_many_due(Millis(6_000)) {
         let before = queue.timed_events();
@@ -70,7 +75,7 @@ fn messages_get_a_shorter_delay_in_portions() {
     let mut queue = delayed();
     set_delay(&mut queue, 2_000, 0);
     assert_eq!(queue.backlog.ready(), PORTION);
-    // The latest settings count for all that are left.
+    // The latest delay applies to all messages that are still delayed.
     set_delay(&mut queue, 2_000, 7_000);
     assert_eq!((with_deadline(&queue, 8_000), queue.backlog.ready()), (100, 2 * PORTION));
 }

@@ -1,10 +1,13 @@
-//! Ends delays and visibility timeouts, earliest first. Each batch ends a bounded number of them.
+//! Ends delays and visibility timeouts, and tells the leader when to propose a tick for them.
 //!
-//! A message whose timer has ended but was not processed yet is *overdue*. Its receipt handle
+//! Timers end only when a batch is applied, so that all replicas agree. A *tick* is an
+//! [`Expire`](crate::command::queue::Expire) command, whose only purpose is to cause a batch. Each
+//! batch ends a bounded number of timers, earliest first.
+//!
+//! A message whose deadline has passed but was not processed yet is *overdue*. Its receipt handle
 //! counts as expired. But no receive finds it, and it still blocks its FIFO group, which preserves
-//! the order. So the leader proposes [`Expire`](crate::command::queue::Expire) until one batch can
-//! handle the rest, and only then a receive. The in-flight limit and tenant shares count an overdue
-//! message in its old state.
+//! the order. So before a receive, the leader proposes ticks until one batch can handle the rest.
+//! The in-flight limit and tenant shares count an overdue message in its old state.
 
 use std::collections::BTreeSet;
 use std::ops::Bound;
@@ -17,18 +20,18 @@ use crate::command::queue::Receipt;
 
 /// The limit on timers that one batch ends.
 pub const DUE_MAX: usize = 4_096;
-/// Above this, a batch may leave some timers by the time it is applied.
+/// With more due timers than this, a batch that is proposed now may not end them all.
 const DUE_MUCH: usize = DUE_MAX / 2;
-/// Above this, a batch should be proposed before the work grows.
+/// With more due timers than this, the leader should propose a tick before the work grows.
 const DUE_MANY: usize = 1_024;
 
 impl Queue {
-    /// Makes messages ready whose time has come, as far as one batch may.
+    /// Ends up to `DUE_MAX` due timers.
     pub(super) fn end_timers(&mut self, now: Millis) {
         self.timers_handled += self.backlog.advance(now, DUE_MAX, self.redelay.as_ref());
     }
 
-    /// Ends one message's timer ahead of its turn.
+    /// Makes one message ready if it is overdue, regardless of the batch's limit.
     pub(super) fn end_timer(&mut self, sequence: u64) {
         let (now, state) = (self.clock.now(), self.backlog.get(sequence).map(|m| m.state()));
         let until = state.and_then(MessageState::until);
@@ -37,7 +40,7 @@ impl Queue {
         }
     }
 
-    /// Whether a message is in flight under this very delivery.
+    /// Returns whether a message is still in flight under this receipt's delivery.
     pub(super) fn is_held_by(&self, receipt: &Receipt) -> bool {
         self.backlog.get(receipt.sequence).is_some_and(|message| {
             message.state().is_in_flight_at(self.clock.now())
@@ -45,14 +48,14 @@ impl Queue {
         })
     }
 
-    /// The number of expired messages and ended timers since this replica opened.
+    /// Counts the dropped messages and handled timers since this replica opened. The count shows
+    /// whether ticks make progress.
     pub fn timed_events(&self) -> u64 {
         self.totals.expired + self.timers_handled
     }
 
-    /// When a leader should next propose [`Expire`](crate::command::queue::Expire), as things are
-    /// at `now`: once something can be dropped, or many messages made visible. None if only a
-    /// command can bring that about.
+    /// Returns when the leader should propose its next tick: once something can be dropped, or many
+    /// timers are due. Returns `None` if no tick is needed before the next command.
     pub fn next_tick(&self, now: Millis) -> Option<Millis> {
         if self.has_expired(now) || self.has_many_due(now) {
             return Some(now);
@@ -64,20 +67,19 @@ impl Queue {
         expiry.into_iter().chain(many_due).chain(windows).min()
     }
 
-    /// When many cached replies or deduplication ids will have expired. A long backlog is never
-    /// parked, so without ticks it would keep them.
+    /// Returns when many cached replies or deduplication ids will have expired. A long backlog is
+    /// never parked, so without ticks it would keep them in memory.
     pub(super) fn windows_expire_at(&self) -> Option<Millis> {
         let times = [self.invocations.many_expire_at(), self.deduplication.many_expire_at()];
         times.into_iter().flatten().min()
     }
 
-    /// Whether a batch at `now` would have many messages to make visible, so that it is better done
-    /// without waiting for more.
+    /// Returns whether enough timer work has built up at `now` to justify a tick.
     pub(crate) fn has_many_due(&self, now: Millis) -> bool {
         self.redelay.is_some() || self.has_more_due(now, DUE_MANY)
     }
 
-    /// Whether a batch at `now`, or soon after, may find more to make visible than it may.
+    /// Returns whether a batch at `now`, or soon after, may be unable to handle all due timers.
     pub fn has_much_due(&self, now: Millis) -> bool {
         self.redelay.is_some() || self.has_more_due(now, DUE_MUCH)
     }
@@ -91,7 +93,7 @@ impl Queue {
 #[cfg(test)]
 mod tests;
 
-/// Deadlines of delayed messages and of messages in flight, the earliest first.
+/// The deadlines of delayed and in-flight messages with their sequences, earliest first.
 #[derive(Default)]
 pub(super) struct Timers {
     deadlines: BTreeSet<(Millis, u64)>,
@@ -106,18 +108,18 @@ impl Timers {
         self.deadlines.remove(&(deadline, sequence));
     }
 
-    /// Some message whose time has come.
+    /// Returns the message with the earliest deadline, if that has passed.
     pub(super) fn first_due(&self, now: Millis) -> Option<u64> {
         let (deadline, sequence) = self.deadlines.first()?;
         (*deadline <= now).then_some(*sequence)
     }
 
-    /// All messages whose time has come.
+    /// Returns all messages whose deadlines have passed.
     pub(super) fn due(&self, now: Millis) -> impl Iterator<Item = u64> {
         self.deadlines.range(..=(now, u64::MAX)).map(|(_, sequence)| *sequence)
     }
 
-    /// Timers from a bound to another, the earliest first.
+    /// Returns the timers between two bounds, earliest first.
     pub(super) fn within(
         &self,
         first: Bound<(Millis, u64)>,
@@ -126,18 +128,17 @@ impl Timers {
         self.deadlines.range((first, last)).copied()
     }
 
-    /// When the timer after the first `count` runs out. None if there are no more than these.
+    /// Returns when more than `count` timers will be due, or `None` if there are not that many.
     fn more_than(&self, count: usize) -> Option<Millis> {
         let more = (self.deadlines.len() > count).then(|| self.deadlines.iter().nth(count));
         more.flatten().map(|(deadline, _)| *deadline)
     }
 
-    /// The last deadline.
     pub(super) fn last(&self) -> Option<Millis> {
         self.deadlines.last().map(|(deadline, _)| *deadline)
     }
 
-    /// The first deadline that is still to come.
+    /// Returns the first deadline after `now`.
     pub(super) fn next_after(&self, now: Millis) -> Option<Millis> {
         self.deadlines.range((now.after(Millis(1)), 0)..).next().map(|(deadline, _)| *deadline)
     }

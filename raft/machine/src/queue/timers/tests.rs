@@ -1,3 +1,9 @@
+//! Tests a queue in which more timers end at once than one batch may process.
+//!
+//! Each test delays over two batches' worth of messages until the same instant. Some messages are
+//! then overdue: their deadline has passed, but their state has not changed yet. Counts, FIFO order
+//! and receipts must be correct all the same.
+//!
 use bytes::Bytes;
 
 use super::*;
@@ -63,7 +69,7 @@ fn a_fifo_group_keeps_its_order_while_some_of_it_is_overdue() {
     assert!((0..3).all(|place| group(place).is_sorted()));
 }
 
-/// Messages of one group that are overdue lock it, and a receipt of theirs is worth nothing.
+/// An overdue message is still stored as in flight, but its receipt is no longer valid.
 #[test]
 fn a_receipt_ends_with_its_timeout_though_the_message_is_overdue() {
     let (_, receipt) = delayed_and_held();
@@ -79,12 +85,12 @@ fn a_receipt_ends_with_its_timeout_though_the_message_is_overdue() {
         };
         assert_eq!(told.outcomes, [i32::from(outcome)]);
     }
-    // The attempt is made again: nobody else can have got the message.
+    // The attempt can be repeated, because no other consumer can have received the message.
     let (mut queue, _) = delayed_and_held();
     assert_eq!(attempt(&mut queue, DUE), receipt);
 }
 
-/// Receives one message.
+/// Receives one message under a fixed attempt id.
 fn attempt(queue: &mut Queue, now_ms: u64) -> Receipt {
     let receive =
         Receive { max: 1, visibility_ms: DELAY, attempt: "a".into(), ..Receive::default() };
@@ -94,7 +100,7 @@ fn attempt(queue: &mut Queue, now_ms: u64) -> Receipt {
     }
 }
 
-/// One more message is in flight until the others are due, but its turn comes after theirs.
+/// Adds an in-flight message whose timer ends with all the others, but is processed last.
 fn delayed_and_held() -> (Queue, Receipt) {
     let mut queue = delayed(true);
     let entry =
