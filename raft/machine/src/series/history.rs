@@ -1,11 +1,12 @@
-//! The points of all series, in four resolutions.
+//! Stores the points of all series of a partition, in CloudWatch's four resolutions.
 //!
-//! A sample is written to every *tier* at once, so no roll-up has to read a file. Series are hashed
-//! into 64 buckets. A *lane* is one bucket of one tier: it has an open block in memory and sealed
-//! blocks in files. A late point joins the open block like any other.
+//! A *tier* is one resolution with its retention. A sample is written to every tier at once, so no
+//! roll-up has to read a file. Series are hashed into 64 buckets, so that many sparse series share
+//! a block. A *lane* is one bucket of one tier: it has an open block in memory and sealed blocks in
+//! files. A late point joins the open block like any other.
 //!
-//! A sealed block is a sequence of runs. Each follows its series' id (8 bytes) and its length (4),
-//! both little-endian.
+//! A sealed block has one *run* of records for each series (`run.rs`). Each run follows its series'
+//! id (8 bytes) and its length (4 bytes), both little-endian.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -26,7 +27,7 @@ pub(super) struct Tier {
     pub(super) retention_s: u64,
 }
 
-/// From "Metrics retention" in the CloudWatch User Guide.
+/// The figures are from "Metrics retention" in the CloudWatch User Guide.
 pub(super) const TIERS: [Tier; 4] = [
     Tier { resolution_s: 1, retention_s: 3 * 3_600 },
     Tier { resolution_s: 60, retention_s: 15 * DAY_S },
@@ -40,7 +41,7 @@ const RUN_BYTES: u64 = 64;
 /// The most blocks that one lane drops at a time.
 const DROPPED_MAX: usize = 16;
 
-/// The lane of a series in a tier. The id's top byte is left to the choice of a partition.
+/// Returns a series' lane in a tier. It avoids the id's top byte, which selects the partition.
 pub(super) fn lane_of(tier: usize, id: u64) -> u64 {
     tier as u64 * BUCKETS + (id >> 50) % BUCKETS
 }
@@ -56,14 +57,14 @@ pub(super) struct Extent {
     newest_s: u64,
 }
 
-/// A block that still grows.
+/// A lane's newest records, by series. They are sealed when the block is large or old enough.
 #[derive(Clone, PartialEq, prost::Message)]
 pub(super) struct OpenBlock {
     #[prost(message, required, tag = "1")]
     extent: Extent,
     #[prost(btree_map = "fixed64, message", tag = "2")]
     pub(super) runs: BTreeMap<u64, Run>,
-    /// Its approximate memory.
+    /// The block's approximate memory.
     #[prost(uint64, tag = "3")]
     bytes: u64,
     #[prost(uint64, tag = "4")]
@@ -73,9 +74,9 @@ pub(super) struct OpenBlock {
 /// The open and the sealed blocks.
 #[derive(Default)]
 pub(super) struct History {
-    /// By lane.
+    /// The open blocks, by lane.
     pub(super) open: Table<OpenBlock>,
-    /// By number, which rises with each block.
+    /// The sealed blocks, by a number that rises with each.
     pub(super) sealed: Table<(Extent, Payload)>,
     pub(super) sealed_end: u64,
     /// The lane, newest time and number of each sealed block.
@@ -85,7 +86,7 @@ pub(super) struct History {
 }
 
 impl History {
-    /// Adds a sample to each tier that keeps its time.
+    /// Adds a sample to each tier whose retention covers its time.
     pub(super) fn add(&mut self, now_s: u64, id: u64, point: &Point) {
         for (tier, Tier { resolution_s, .. }) in TIERS.into_iter().enumerate() {
             let time_s = point.time_s - point.time_s % resolution_s;
@@ -93,8 +94,8 @@ impl History {
         }
     }
 
-    /// Adds a gauge's past values. Its next value starts at `next_s`, and gives the sample of that
-    /// minute.
+    /// Adds a gauge's past values. The gauge's next value starts at `next_s`, and supplies the
+    /// sample of that minute.
     pub(super) fn add_span(&mut self, now_s: u64, id: u64, mut span: Span, next_s: u64) {
         for (tier, Tier { resolution_s, .. }) in TIERS.into_iter().enumerate() {
             if span.last_s < span.first_s {
@@ -172,7 +173,7 @@ impl History {
         self.open.values.insert(lane, block);
     }
 
-    /// Drops expired blocks. Seals those that grow slowly, so that they expire too.
+    /// Drops expired blocks. It also seals blocks that grow slowly, so that they can expire too.
     pub(super) fn expire(&mut self, now_s: u64) {
         for lane in 0..TIERS.len() as u64 * BUCKETS {
             let retention_s = TIERS[(lane / BUCKETS) as usize].retention_s;
@@ -190,7 +191,7 @@ impl History {
         }
     }
 
-    /// Drops some of the oldest sealed blocks while there are more than `bytes_max`.
+    /// Drops a bounded number of the oldest sealed blocks, while the history exceeds `bytes_max`.
     pub(super) fn shrink_to(&mut self, bytes_max: u64) {
         for _ in 0..BUCKETS as usize * DROPPED_MAX {
             match self.sealed.values.keys().next() {
@@ -217,7 +218,7 @@ impl History {
         }
     }
 
-    /// A lane's sealed blocks that overlap a range of time, by number.
+    /// Returns a lane's sealed blocks that overlap a time range, by number.
     pub(super) fn blocks(&self, lane: u64, start_s: u64, end_s: u64) -> BTreeMap<u64, Payload> {
         let newer = self.index.range((lane, start_s, 0)..(lane + 1, 0, 0));
         let blocks = newer.filter_map(|(_, _, number)| {
@@ -232,7 +233,7 @@ fn bytes_of(run: &Run) -> u64 {
     RUN_BYTES + run.bytes.len() as u64
 }
 
-/// A series' records in a sealed block. `None` if the block is damaged.
+/// Finds a series' records in a sealed block. Returns `None` if the block is damaged.
 pub(super) fn run_in(mut block: &[u8], id: u64) -> Option<&[u8]> {
     while !block.is_empty() {
         let (owner, length) = (block.try_get_u64_le().ok()?, block.try_get_u32_le().ok()?);

@@ -1,4 +1,8 @@
-//! Applies batches to a partition of series, and converts its state to rows and back.
+//! Connects a partition of time series to the engine, by implementing `StateMachine`.
+//!
+//! Most of the file converts the state to rows (keys and values) and back. A checkpoint takes a
+//! *delta*: the rows that changed since the previous one. A large delta is taken in portions, so
+//! that the replica can apply entries in between. A snapshot scans all rows.
 
 use std::collections::BTreeMap;
 
@@ -24,16 +28,17 @@ use crate::{
     Reply, Row, RowValue, ScanCursor, Skip, StateMachine, Stored, WindowStats,
 };
 
-/// The open blocks in one portion of a cut: at most 8 MiB.
+/// The number of open blocks in one portion of a delta, which is about 8 MiB at most.
 const OPEN_BLOCKS_AT_ONCE: usize = 32;
-/// The most portions of a cut. One batch can change every open block again.
+/// The limit on a delta's portions. Without it, each batch could change every open block again.
 const PORTIONS_MAX: usize = 24;
-/// A larger partition is too costly to reload for a write each minute.
+/// A partition up to this size may always be parked. A larger one is too costly to reload for a
+/// write each minute.
 const SMALL_BYTES: u64 = 1 << 20;
-/// It is parked only this long after its last write.
+/// A larger partition is parked only this long after its last write.
 const LARGE_IDLE_S: u64 = 900;
 
-/// The clock, the counters and the sessions.
+/// The meta row, which holds the clock, the counters and the sessions.
 #[derive(Clone, PartialEq, prost::Message)]
 struct MetaRecord {
     #[prost(uint64, tag = "1")]
@@ -160,7 +165,7 @@ impl StateMachine for Series {
         self.history.bytes
     }
 
-    /// No number of a partition is known outside it.
+    /// Skips nothing, because no client or other group knows this machine's counters.
     fn skip_numbers(&mut self, _skip: Skip) {}
 
     fn cut_some(&mut self, rows_max: usize) -> Option<Delta> {

@@ -1,9 +1,12 @@
-//! One partition of time series: their names, the current values of gauges, and their history.
+//! The state machine of one partition of CloudWatch metrics, each of which is a time series.
 //!
-//! History is keyed by id alone. So a stale series can give up its name and stay readable.
+//! The partition stores the names of active series, the current values of gauges, and the history
+//! of all points (`history.rs`). The history is keyed by id alone. So a stale series can give up
+//! its name and stay readable.
 //!
-//! A gauge is stored only when it changes. Its publisher has a *session*, and one heartbeat extends
-//! all gauges of that session by a tick. When the heartbeats stop, so do the points.
+//! A *gauge*, such as a queue's length, has a value every ten seconds but is stored only when it
+//! changes. Its publisher has a *session*, and one heartbeat (a *tick*) extends all gauges of that
+//! session. When the ticks stop, so do the points.
 
 use std::collections::BTreeMap;
 
@@ -35,25 +38,25 @@ use table::Table;
 const LISTED_S: u64 = 14 * DAY_S;
 /// A series is recently active for this long. A nearly full partition keeps only such names.
 const RECENT_S: u64 = 3 * 3_600;
-/// A name counts as one series for each of this many bytes.
+/// A long name counts against the series limit once for each of this many bytes.
 const NAME_BYTES: usize = 256;
-/// The names that one sweep looks at.
+/// The number of names that one sweep examines.
 const SWEPT_MAX: usize = 2_048;
 /// A longer gap between two ticks ends a session.
 const GAP_S_MAX: u64 = 30;
-/// How far a tick may be from the machine's time.
+/// How far a tick's time may differ from the machine's time.
 const TICK_SKEW_S_MAX: u64 = 120;
-/// After this silence, no tick can continue a gauge or fall into its last minute.
+/// After this long without a tick, no tick can continue a gauge or fall into its last minute.
 const SETTLED_S: u64 = TICK_SKEW_S_MAX + 60;
 
-/// The state of a partition.
+/// The replicated state of one partition of time series.
 pub struct Series {
     clock: Clock,
     level: Level,
     answers: Window<SeriesReply>,
-    /// By id.
+    /// The active series, by id.
     entries: Table<Entry>,
-    /// The entries, weighted by the length of their names.
+    /// The number of entries, weighted by the length of their names.
     count: u64,
     sessions: BTreeMap<u64, Session>,
     history: History,
@@ -61,11 +64,11 @@ pub struct Series {
     swept_s: u64,
     /// The id at which the next sweep starts.
     sweep_from: u64,
-    /// The portions taken since the last cut. Local to the replica.
+    /// The number of portions taken for the current delta. It is local to the replica.
     portions: usize,
 }
 
-/// A series that was written lately.
+/// The name and gauge value of a series that was written recently.
 #[derive(Clone, PartialEq, prost::Message)]
 struct Entry {
     #[prost(string, tag = "1")]
@@ -75,7 +78,7 @@ struct Entry {
     /// A gauge's latest value, which is not in the history yet.
     #[prost(message, optional, tag = "3")]
     gauge: Option<Span>,
-    /// The session that extends it, or 0.
+    /// The session that extends the gauge, or 0 for none.
     #[prost(fixed64, tag = "4")]
     session: u64,
 }
@@ -84,11 +87,11 @@ struct Entry {
 struct Session {
     #[prost(uint64, tag = "1")]
     tick_s: u64,
-    /// The entries that refer to it.
+    /// The number of entries that refer to this session.
     #[prost(uint64, tag = "2")]
     gauges: u64,
-    /// Another session took one of its gauges. Its publisher has to learn that, because it does not
-    /// repeat unchanged values.
+    /// Whether another session took one of its gauges. The publisher must learn that, because it
+    /// does not repeat unchanged values.
     #[prost(bool, tag = "3")]
     is_displaced: bool,
 }
@@ -109,7 +112,7 @@ impl Series {
         }
     }
 
-    /// The number of series, as [`Write::series_max`] counts them.
+    /// Returns the number of series, as [`Write::series_max`] counts them.
     pub fn count(&self) -> u64 {
         self.count
     }
@@ -162,7 +165,7 @@ impl Series {
         reply
     }
 
-    /// Notes a write to a series. Returns false if it is new and there is no room for it.
+    /// Records a write to a series. Returns false if the series is new and exceeds the limit.
     fn admit(&mut self, now_s: u64, update: &Update, series_max: u64) -> bool {
         let mut new = Entry::default();
         if !self.entries.values.contains_key(&update.id) {
@@ -210,7 +213,8 @@ impl Series {
         });
     }
 
-    /// The value stays in its entry, because the gauge may return within the same minute.
+    /// Stops extending a gauge. The value stays in its entry, because the gauge may return within
+    /// the same minute.
     fn end_gauge(&mut self, id: u64, tick: Tick) {
         if self.entries.values.get(&id).is_some_and(|entry| entry.session == tick.session) {
             let ended = self.take_gauge(id, tick);
@@ -231,19 +235,20 @@ impl Series {
         Some(Span { last_s, ..span })
     }
 
-    /// A gauge's latest value, extended to its session's last tick.
+    /// Returns a gauge's latest value, extended to its session's last tick.
     fn gauge_of(&self, entry: &Entry) -> Option<Span> {
         let span = entry.gauge?;
         let tick_s = self.sessions.get(&entry.session).map_or(0, |session| session.tick_s);
         Some(Span { last_s: span.last_s.max(tick_s), ..span })
     }
 
-    /// The seconds since a series was last written or extended.
+    /// Returns the seconds since a series was last written or extended.
     fn idle_s(&self, now_s: u64, entry: &Entry) -> u64 {
         now_s.saturating_sub(self.gauge_of(entry).map_or(entry.written_s, |span| span.last_s))
     }
 
-    /// Looks at the next entries. Moves ended gauges to the history, and forgets stale names.
+    /// Examines the next portion of entries. It moves ended gauges to the history, and forgets
+    /// stale names.
     fn sweep(&mut self, now_s: u64, series_max: u64) {
         let kept_s = if self.count >= series_max - series_max / 10 { RECENT_S } else { LISTED_S };
         let mut entries = self.entries.values.range(self.sweep_from..);

@@ -1,4 +1,8 @@
-//! Reads and lists series. Blocks are chosen under the state's lock, and decoded outside it.
+//! Answers queries on time series: the points of a time range, and the list of names.
+//!
+//! A read has two steps, so that it does not delay writes. Under the state's lock, it chooses a
+//! resolution and the blocks that overlap the range. Outside the lock, it fetches and decodes them,
+//! and merges their records into the requested periods. The constants bound the work of one query.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -24,12 +28,12 @@ const REPLY_BYTES: usize = 1 << 20;
 const RANGE_BYTES_MAX: usize = 7 << 20;
 /// The limit on one range's blocks.
 const RANGE_BLOCKS_MAX: usize = 8_192;
-/// The blocks that a read keeps for its next ranges.
+/// The number of fetched blocks that a read keeps for its next ranges.
 const CACHED_MAX: usize = 32;
-/// The series that one page of a list looks at.
+/// The number of series that one page of a listing examines.
 const LISTED_MAX: u64 = 16_384;
 
-/// Whether an encoded command is a `Read` or a `List`.
+/// Returns whether an encoded command is a `Read` or a `List`.
 pub fn is_query(command: &Bytes) -> bool {
     matches!(operation_tag(command), Some(3 | 4))
 }
@@ -54,16 +58,16 @@ struct Source {
 #[derive(Clone, Default)]
 struct Periods {
     range: TimeRange,
-    /// Earlier records are expired or not wanted.
+    /// Records before this time have expired or were not requested.
     from_s: u64,
-    /// By time and unit.
+    /// The merged samples, by the start of their period and their unit.
     points: BTreeMap<(u64, u32), Summary>,
     bytes: usize,
     samples: usize,
 }
 
 impl Series {
-    /// Answers a `Read` or a `List`. `None` for other operations.
+    /// Answers a `Read` or a `List`. Returns `None` for other operations.
     pub fn query(&self, op: &SeriesOp, now: Millis) -> Option<Found> {
         let (now_s, mut found, mut blocks) = (now.0 / 1_000, Found::default(), 0);
         match op {
@@ -122,8 +126,8 @@ impl Series {
     }
 }
 
-/// The coarsest tier that fits a range exactly. Once the finer one has expired, fitting the period
-/// is enough.
+/// Chooses the coarsest tier whose resolution divides the range's period, start and end. If the
+/// finer tier has expired, dividing the period is enough.
 fn tier_of(now_s: u64, range: &TimeRange) -> usize {
     let fits = |tier: &usize| {
         let divides = |seconds: u64| seconds.is_multiple_of(TIERS[*tier].resolution_s);

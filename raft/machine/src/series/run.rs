@@ -1,4 +1,7 @@
-//! A run holds the records of one series in one block, in order of arrival.
+//! Encodes a *run*: the records of one time series in one block, in order of arrival.
+//!
+//! A record is a single point, or a *span*, which stands for many consecutive values of a gauge.
+//! Metrics are kept for 15 months, so the encoding is compact.
 //!
 //! A record is a sequence of varints: its time, its unit and form, and the numbers of that form. A
 //! float is stored with its bytes reversed, so that round numbers are short.
@@ -8,16 +11,16 @@ use prost::encoding::{decode_varint, encode_varint};
 use super::summary::SHIFT_MAX;
 use crate::command::series::{Bin, Point, Summary};
 
-/// The forms of records. The numbers are on disk.
+/// The forms of records. These numbers are stored on disk, and must not change.
 const ONE_SAMPLE: u64 = 0;
 const SUMMARY: u64 = 1;
 const CONSTANT_SPAN: u64 = 2;
 const RISING_SPAN: u64 = 3;
 
-/// The interval of gauges, in seconds.
+/// The interval between a gauge's values, in seconds.
 pub(super) const TICK_S: u64 = 10;
 
-/// Encoded records.
+/// The encoded records of one series.
 #[derive(Clone, PartialEq, prost::Message)]
 pub(super) struct Run {
     #[prost(bytes = "vec", tag = "1")]
@@ -50,7 +53,8 @@ pub(super) struct Span {
 }
 
 impl Span {
-    /// Its last sample in each step, for the steps that start at `from_s` or later.
+    /// Expands the span to one point for each step that starts at `from_s` or later. The point has
+    /// the step's last value.
     pub(super) fn samples(self, step_s: u64, from_s: u64) -> impl Iterator<Item = Point> {
         let steps = (self.first_s / step_s).max(from_s.div_ceil(step_s))..=self.last_s / step_s;
         steps.map_while(move |step| {
@@ -107,7 +111,7 @@ impl Record {
         }
     }
 
-    /// Takes the next record. `None` if the bytes are no record.
+    /// Decodes the next record and advances `from`. Returns `None` if the bytes are invalid.
     pub(super) fn decode(from: &mut &[u8]) -> Option<Record> {
         let mut next = || decode_varint(from).ok();
         let float = |number: u64| f64::from_bits(number.swap_bytes());

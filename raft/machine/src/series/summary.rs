@@ -1,7 +1,8 @@
-//! Merges samples, and estimates their percentiles.
+//! Merges a metric's samples into statistics of bounded size, and estimates their percentiles.
 //!
-//! A bin's key is the exponent and the first mantissa bits of its values. That needs no logarithm,
-//! so every platform computes the same bins. Bins are widened when there are too many.
+//! A summary has the count, sum, minimum and maximum, and a histogram for percentiles. A bin's key
+//! is the exponent and the first mantissa bits of its values. That needs no logarithm, so replicas
+//! on every platform compute the same bins. Bins are widened when there are too many.
 
 use crate::command::series::{Bin, Summary};
 
@@ -13,12 +14,12 @@ const OMITTED_BITS: u32 = 45;
 pub(super) const SHIFT_MAX: u32 = 63 - OMITTED_BITS;
 
 impl Summary {
-    /// `count` samples of one value.
+    /// Summarises `count` samples of one value.
     pub fn of(value: f64, count: f64) -> Summary {
         Summary::of_statistics(count, value * count, value, value)
     }
 
-    /// Samples of unknown values. They have percentiles only if `min` equals `max`.
+    /// Summarises samples of unknown values. They have percentiles only if `min` equals `max`.
     pub fn of_statistics(count: f64, sum: f64, min: f64, max: f64) -> Summary {
         Summary { count, sum, min, max, bins: Vec::new(), shift: 0 }
     }
@@ -49,7 +50,8 @@ impl Summary {
         *self = Summary { count, sum, min: min + 0.0, max: max + 0.0, bins, shift };
     }
 
-    /// The nearest-rank percentile, for `percent` from 0 to 100. `None` if the values are unknown.
+    /// Returns the nearest-rank percentile for `percent` from 0 to 100, or `None` if the values are
+    /// unknown.
     ///
     /// The error is at most 0.4 % for up to 256 distinct values. For more, it is at most 3.2 % if
     /// they lie within a factor of 10,000.
@@ -66,19 +68,19 @@ impl Summary {
         Some(found.map_or(self.max, |(value, _)| *value))
     }
 
-    /// The approximate values with their counts, ascending. `None` if the values are unknown.
+    /// Returns the approximate values with their counts, ascending, or `None` if they are unknown.
     fn distribution(&self) -> Option<Vec<(f64, f64)>> {
         let value = |key| middle_of(key, self.shift).max(self.min).min(self.max);
         let values = self.bins_at(self.shift).map(|bin| (value(bin.key), bin.count));
         self.has_distribution().then(|| values.collect())
     }
 
-    /// Its approximate memory.
+    /// Estimates the memory of the summary and its bins.
     pub fn memory_bytes(&self) -> usize {
         size_of::<Summary>() + size_of_val(&self.bins[..])
     }
 
-    /// Whether it has samples and may be stored.
+    /// Returns whether the summary has samples, finite statistics and valid bins.
     pub(super) fn is_sound(&self) -> bool {
         let numbers = [self.count, self.sum, self.min, self.max];
         let is_key = |key: i32| matches!(key >> (SHIFT_MAX - self.shift), -1 | 0);

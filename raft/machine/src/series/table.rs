@@ -1,4 +1,8 @@
-//! Numbered values, with their changes since the last cut.
+//! A map that remembers which of its entries have changed since the last checkpoint.
+//!
+//! A partition of time series keeps its names and blocks in such maps. A checkpoint then writes
+//! only the changed entries, as a *delta*. An entry that was added and removed in between costs
+//! nothing.
 
 use std::collections::BTreeMap;
 
@@ -6,9 +10,9 @@ use crate::ScanCursor;
 
 /// A map that tracks its changes.
 pub(super) struct Table<V> {
-    /// Changes made directly are not tracked.
+    /// The entries. A direct change to this field is not tracked.
     pub(super) values: BTreeMap<u64, V>,
-    /// For each changed number, whether the last cut had it.
+    /// The changed keys, each with whether an earlier delta saved it.
     changed: BTreeMap<u64, bool>,
 }
 
@@ -19,7 +23,7 @@ impl<V> Default for Table<V> {
 }
 
 impl<V> Table<V> {
-    /// A value to change, which `new` makes if it is absent.
+    /// Marks a value as changed and returns it. `new` creates the value if it is absent.
     pub(super) fn edit(&mut self, number: u64, new: impl FnOnce() -> V) -> &mut V {
         self.changed.entry(number).or_insert_with(|| self.values.contains_key(&number));
         self.values.entry(number).or_insert_with(new)
@@ -33,7 +37,7 @@ impl<V> Table<V> {
         Some(value)
     }
 
-    /// The number of changes since the last cut.
+    /// Counts the changes since the last delta.
     pub(super) fn changes(&self) -> usize {
         self.changed.len()
     }
@@ -44,7 +48,8 @@ impl<V> Table<V> {
         std::iter::from_fn(move || changed.pop_first()).map(move |(at, _)| (at, values.get(&at)))
     }
 
-    /// The values that a scan has yet to read.
+    /// Returns the values that a scan has yet to read. A snapshot's scan skips unsaved values,
+    /// because a later delta carries them.
     pub(super) fn scan<'a>(
         &'a self,
         cursor: &ScanCursor,

@@ -1,10 +1,16 @@
+//! Tests of the time series machine: resolutions, limits, gauges and percentiles.
+//!
+//! The tests apply writes directly, without Raft, and check what queries return. After every write,
+//! the helper saves the changed rows and reloads the machine from them. So each test also proves
+//! that checkpoints lose nothing.
+//!
 use super::*;
 use crate::MachineKind;
 use crate::command::Batch;
 use crate::command::series::{List, Point, Read, TimeRange};
 use crate::{FromFiles, Machine};
 
-/// A midnight.
+/// The start time of every test. It is a midnight, so all resolutions are aligned.
 const START: u64 = 20_000 * DAY_S;
 
 struct Partition {
@@ -26,7 +32,7 @@ impl Partition {
         }
     }
 
-    /// Applies a write, and goes on with a machine that is loaded from the deltas.
+    /// Applies a write, and then replaces the machine by one that is loaded from the saved deltas.
     fn write(&mut self, tick: Option<Tick>, updates: Vec<Update>) -> SeriesReply {
         let op = Some(SeriesOp::Write(Write { tick, updates, ..self.limits.clone() }));
         let command = SeriesCommand { invocation: self.invocation.clone(), op };
@@ -65,7 +71,7 @@ impl Partition {
         series.query(&op, Millis(self.now_s * 1_000)).unwrap().read().unwrap()
     }
 
-    /// The sums of series 1 on the first day, by seconds since `START`.
+    /// Returns series 1's sum for each period of the first day, by seconds since `START`.
     fn sums(&self, period_s: u64) -> Vec<(u64, f64)> {
         let (start_s, end_s) = (START, START + DAY_S);
         let ranges = vec![TimeRange { id: 1, start_s, end_s, period_s, wants_percentiles: true }];

@@ -1,6 +1,8 @@
-//! Sealed blocks. Each has a summary in memory; its records are one payload, which goes to a file.
+//! The sealed blocks of a shard, which hold all but its newest records.
 //!
-//! Most readers are at the tail, so the newest blocks also stay in memory.
+//! A block's records are one immutable payload, which a checkpoint writes to a file. The payload is
+//! then evicted, and only the block's summary stays in memory, for searches by index or time. Most
+//! readers follow the end of the shard, so the newest blocks, the *tail*, are not evicted.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -18,23 +20,23 @@ use crate::tables;
 /// The bytes of the newest blocks that stay in memory: two seconds at AWS's shard limit.
 const TAIL_BYTES: u64 = 2 << 20;
 
-/// A sealed block.
+/// A full block of encoded records (`records.rs`), which never changes again.
 #[derive(Clone)]
 pub(super) struct Block {
     pub(super) summary: Summary,
     pub(super) payload: Payload,
 }
 
-/// Blocks by number, which rises by one with each.
+/// The sealed blocks, under consecutive numbers.
 pub(super) struct Blocks {
     ring: Ring<Block>,
-    /// The first one of those that stay in memory.
+    /// The number of the first block of the tail.
     tail: u64,
-    /// About how many bytes these have.
+    /// The approximate size of the tail.
     tail_bytes: u64,
-    /// Where payloads of these are, if they are in files, too.
+    /// The file locations of tail blocks, for evicting them when they leave the tail.
     stored: BTreeMap<u64, Stored>,
-    /// The origins of the blocks since the last cut.
+    /// For each unsaved block, which of its parts were copied from which log entries.
     origins: BTreeMap<u64, Origins>,
     bytes: u64,
     memory_bytes: u64,
@@ -57,10 +59,10 @@ impl Blocks {
         }
     }
 
-    /// The blocks with these numbers, the last of which is the one before `end`.
+    /// Rebuilds the blocks from a checkpoint. `end` is the number after the last block.
     ///
     /// # Errors
-    /// If some are missing.
+    /// Fails if a block is missing.
     pub(super) fn load(blocks: Vec<(u64, Block)>, end: u64) -> Result<Blocks, LoadError> {
         let mut loaded = Blocks::of(Ring::load(blocks, end)?);
         let payloads = || loaded.from(0).map(|block| &block.payload);
@@ -70,7 +72,7 @@ impl Blocks {
         Ok(loaded)
     }
 
-    /// Adds a block. Others may leave memory for it.
+    /// Appends a block. This may evict older blocks.
     pub(super) fn push(&mut self, summary: Summary, payload: Payload, origins: Origins) {
         self.origins.insert(self.ring.end(), origins);
         self.bytes += payload.approximate_bytes();
@@ -89,7 +91,7 @@ impl Blocks {
         }
     }
 
-    /// The first block of the tail need not stay in memory any more.
+    /// Removes the oldest block from the tail, and evicts it if it is already in a file.
     fn shorten_tail(&mut self) {
         let number = self.tail;
         self.tail += 1;
@@ -133,13 +135,13 @@ impl Blocks {
         self.ring.get(number)
     }
 
-    /// The summary of the oldest block.
+    /// Returns the summary of the oldest block.
     pub(super) fn front(&self) -> Option<&Summary> {
         self.ring.front().map(|block| &block.summary)
     }
 
-    /// The number of the first block that has records from an index on which arrived at a time or
-    /// later; that of the next block if none has.
+    /// Finds the first block that reaches both `index` and the time `since`, by binary search.
+    /// Returns `end()` if there is none.
     pub(super) fn find(&self, index: u64, since: Millis) -> u64 {
         let Range { mut start, mut end } = self.ring.numbers();
         while start < end {
@@ -154,7 +156,7 @@ impl Blocks {
         start
     }
 
-    /// The blocks from a number on.
+    /// Returns the blocks from `number` on.
     pub(super) fn from(&self, number: u64) -> impl Iterator<Item = &Block> {
         self.within(number..u64::MAX).map(|(_, block)| block)
     }
@@ -165,44 +167,41 @@ impl Blocks {
         numbers.filter_map(|number| Some((number, self.ring.get(number)?)))
     }
 
-    /// The number of the next block.
+    /// Returns the number that the next block will get.
     pub(super) fn end(&self) -> u64 {
         self.ring.end()
     }
 
-    /// The number of blocks.
     pub(super) fn len(&self) -> usize {
         self.ring.len()
     }
 
-    /// Their approximate bytes, in memory or in files.
+    /// Estimates the size of all blocks, in memory or in files.
     pub(super) fn bytes(&self) -> u64 {
         self.bytes
     }
 
-    /// Their approximate memory.
     pub(super) fn memory_bytes(&self) -> u64 {
         self.memory_bytes
     }
 
-    /// The number after those that the last cut held.
+    /// Returns the first block number that is not yet in any delta.
     pub(super) fn saved_end(&self) -> u64 {
         self.ring.saved_end()
     }
 
-    /// Rows of the payloads of blocks with numbers in a range.
     pub(super) fn payload_rows(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
         let blocks = self.within(numbers);
         blocks.map(|(number, block)| (number, payload_row(number, block, None)))
     }
 
-    /// Rows of the summaries of blocks with numbers in a range.
     pub(super) fn summary_rows(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
         let blocks = self.within(numbers);
         blocks.map(|(number, block)| (number, summary_row(number, block)))
     }
 
-    /// Adds what changed since the last call.
+    /// Adds the rows that changed since the last call. Each block has a payload row and a summary
+    /// row.
     pub(super) fn take_delta(&mut self, delta: &mut Delta) {
         let changes = self.ring.take_some(usize::MAX);
         let mut origins = std::mem::take(&mut self.origins);

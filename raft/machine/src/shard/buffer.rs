@@ -1,8 +1,9 @@
-//! A shard as the buffer of a delivery stream. Its first command for a buffer makes it one.
+//! Uses a shard as the buffer of a delivery stream, which holds records until they are delivered.
 //!
-//! A buffer has no retention. Each record waits for some [stages](Stage), and a block is dropped
-//! when every stage has passed it. A cursor changes only by compare-and-set, so the command of a
-//! deposed leader has no effect.
+//! A shard becomes a buffer with its first buffer command, and has no retention. Each record waits
+//! for some [stages](Stage), such as processing or delivery, which its partition key encodes. Each
+//! stage has a cursor, and a block is dropped when all cursors have passed it. A cursor changes
+//! only by compare-and-set, so the command of a deposed leader has no effect.
 
 use raft_types::Millis;
 
@@ -15,12 +16,12 @@ use crate::command::queue::Accept;
 use crate::command::shard::{Done, Placed, PutRecords, ShardAnswer, ShardRejection};
 
 impl Shard {
-    /// Its progress, if it is a buffer that has been used.
+    /// Returns the stages' progress, or `None` if the shard has never been used as a buffer.
     pub fn buffer(&self) -> Option<&Buffer> {
         self.buffer.as_ref()
     }
 
-    /// The last number that was imported from an origin, or 0.
+    /// Returns the last number that was imported from an origin, or 0.
     pub fn imported(&self, origin: u64) -> u64 {
         self.inbox.last(origin)
     }
@@ -32,7 +33,8 @@ impl Shard {
         })
     }
 
-    /// Appends a call's records, unless an earlier attempt decided otherwise.
+    /// Appends a call's records. A retry gets the first attempt's reply, even if that had no
+    /// records.
     pub(super) fn append_once(
         &mut self,
         now: Millis,
@@ -43,7 +45,7 @@ impl Shard {
             return Some(ShardAnswer::Placed(first));
         }
         let mut placed = self.append(now, valid(entries)?);
-        // A buffer takes all records or none, so one number says enough.
+        // A buffer takes all records or none, so the reply needs only one number.
         placed.numbers.truncate(1);
         if let Some(key) = idempotency::key(invocation) {
             self.invocations.record(key, now, &placed);
@@ -119,7 +121,7 @@ impl Shard {
     }
 }
 
-/// The entries, if a block can hold their keys.
+/// Returns the entries, or `None` if a partition key is too long to encode.
 fn valid(entries: Entries) -> Option<Entries> {
     let mut keys = entries.records.iter().map(|record| record.partition_key.len());
     keys.all(|bytes| bytes <= KEY_BYTES_MAX).then_some(entries)

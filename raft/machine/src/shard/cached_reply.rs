@@ -1,4 +1,7 @@
-//! A shard's entries in the idempotency window: the positions of a call's records.
+//! Encodes the replies that a shard caches, so that an SDK's retry puts no record twice.
+//!
+//! A reply lists which of the call's records this shard accepted, and the index of the first. Each
+//! call leaves one for minutes, so the encoding is compact: 18 bytes if all 500 records came here.
 
 use bytes::{Buf, BufMut};
 use prost::encoding::{decode_varint, encode_varint};
@@ -7,7 +10,7 @@ use crate::base::row::LoadError;
 use crate::base::window::Remember;
 use crate::command::shard::Placed;
 
-/// The time and the first index, big-endian.
+/// The header holds the arrival time and the first index, both big-endian.
 const HEADER_BYTES: usize = 16;
 
 /// A varint follows the header. It counts the leading records that are numbered from 0, which are

@@ -1,8 +1,12 @@
-//! The streams of a shard that holds a log group.
+//! The table of log streams, for a shard that holds a log group.
+//!
+//! All streams of the group share the shard's records, with the stream's name as the partition key.
+//! The table holds each stream's range of indexes and times. A deleted stream leaves a marker that
+//! hides its records until they expire.
 //!
 //! Writers never delete their streams, so a full table forgets the stream that has been idle
-//! longest. Its records stay. The table forgets no stream that awaits its first record, and none
-//! that hides deleted records.
+//! longest. Its records stay. The table keeps every stream that awaits its first record, and every
+//! marker that still hides records.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -107,7 +111,7 @@ impl Shard {
         Some(answer)
     }
 
-    /// Answers a [`ListStreams`] from the state; `None` for any other command.
+    /// Answers a [`ListStreams`] without a log entry. Returns `None` for any other command.
     pub fn look(&self, command: &Bytes) -> Option<Reply> {
         let ShardOp::ListStreams(list) = ShardCommand::decode(command.clone()).ok()?.op? else {
             return None;
@@ -126,7 +130,7 @@ impl Shard {
         ShardAnswer::LogStreams(LogStreams { streams, lead_ms: self.lead_ms })
     }
 
-    /// A retry of a change that was made succeeds, whatever has become of the stream.
+    /// Applies a change once. Its retry succeeds, whatever has happened to the stream since.
     fn change_once(
         &mut self,
         now: Millis,
@@ -150,7 +154,7 @@ impl StreamTable {
         self.by_name.get(name).filter(|stream| !stream.is_deleted)
     }
 
-    /// `kept_from` is the index of the shard's oldest record.
+    /// Forgets one idle stream if the table is full. `kept_from` is the index of the oldest record.
     fn make_room(&mut self, kept_from: u64) -> Result<(), ShardRejection> {
         if self.by_name.len() < LOG_STREAMS_MAX {
             return Ok(());
@@ -199,7 +203,6 @@ impl StreamTable {
         }
     }
 
-    /// Restores a row.
     pub(super) fn load(&mut self, row_key: &[u8], value: Bytes) -> Result<(), LoadError> {
         let stream = LogStream::decode(value)
             .map_err(|error| LoadError::undecodable(tables::LOG_STREAMS, error))?;

@@ -1,15 +1,47 @@
-//! A shard of a stream: an ordered log of records, kept for up to a year.
+//! The state machine of a Kinesis shard: an ordered log of records, kept for up to a year.
 //!
-//! Invariants:
-//! - Memory and rows grow with blocks, not records. A full open block (`open_block.rs`) is sealed
-//!   into one payload (`blocks.rs`).
-//! - Block boundaries and rows depend only on the applied entries. Payload locations are local to
-//!   the replica.
-//! - An expired record is never read again, even if retention grows (`retention.rs`).
+//! # The problem
+//!
+//! A shard may hold billions of small records, and a reader may start at any index or time. An
+//! entry in memory for each record would not fit. Every replica must also number, throttle and
+//! expire the same records, so these decisions depend only on the applied entries.
+//!
+//! # The data structure
+//!
+//! Each record gets the next *index*. Records are packed into blocks of about 512 KiB, so memory
+//! and checkpoint rows grow with blocks and not with records. They age from right to left:
+//!
+//! ```text
+//!   objects (tier.rs)     sealed blocks (blocks.rs)          open block (open_block.rs)
+//!   +---------------+     +-------+-------+-------+          +------+------+
+//!   |  many blocks  | <-- | block | block | block | <-seal-- | page | page | <-- put
+//!   +---------------+     +-------+-------+-------+          +------+------+
+//!   in a bucket           in files; the newest 2 MiB         in memory
+//!                         also stay in memory
+//! ```
+//!
+//! A sealed block never changes. Its *summary* stays in memory: the first index, the count, the
+//! bytes and the arrival times (`records.rs`). A read searches the summaries (`view.rs`), and needs
+//! no log entry. Routing records to shards and formatting sequence numbers happen elsewhere.
+//!
+//! - Block boundaries are the same on every replica. Only the payloads' locations differ.
+//! - An expired record is never read again, even if the retention grows (`retention.rs`).
 //! - A retried call puts its records once. Idempotent producers may retry later (`producers.rs`).
 //!
-//! The leader reads records from the state (`view.rs`). Routing records to shards and formatting
-//! sequence numbers happen outside the machine.
+//! The same machine buffers a delivery stream (`buffer.rs`) or holds a log group
+//! (`log_streams.rs`).
+//!
+//! # An example
+//!
+//! Each record here takes 1 KiB with its header, and the retention is 24 hours.
+//!
+//! 1. At 10:00, a call puts 300 records. They get the indexes 0 to 299, in the open block.
+//! 2. At 10:05, another call puts 300. Record 511 fills the block, which is sealed as block 0.
+//!    Records 512 to 599 start a new open block.
+//! 3. A read of five records from index 510 finds block 0 by binary search. It takes 510 and 511
+//!    from there, takes 512 to 514 from the open block, and tells the reader to resume at 515.
+//! 4. At 10:00 on the next day, records 0 to 299 expire. Reads skip them, but block 0 stays.
+//! 5. At 10:05, its newest record expires too, and the next batch drops the block.
 
 use std::collections::BTreeSet;
 
@@ -65,7 +97,7 @@ use records::Data;
 use rows::MetaRecord;
 use throughput::Throughput;
 
-/// The state of a shard.
+/// The replicated state of a shard.
 pub struct Shard {
     clock: Clock,
     level: Level,
@@ -74,30 +106,31 @@ pub struct Shard {
     objects: Objects,
     blocks: Blocks,
     open: OpenBlock,
-    /// The entry that is being applied, if it is traced.
+    /// The log entry that is being applied, if the engine has passed it to `trace`. A checkpoint
+    /// can then refer to the records in the log, and need not write them again.
     source: Option<LogEntry>,
-    /// When the last record arrived, whether it is still there or not.
+    /// When the last record arrived, even if it has expired since.
     last_arrived: Millis,
-    /// Records that arrived earlier are gone, or hidden until their block goes. Only rises.
+    /// The expiry cutoff, which only rises. Earlier records are hidden until their block is
+    /// dropped.
     kept_since: Millis,
     throughput: Throughput,
     invocations: Window<Placed>,
     producers: Producers,
     log_streams: StreamTable,
-    /// The most that a log event has been later than its arrival.
+    /// The most by which a log event's timestamp has been ahead of its arrival time.
     lead_ms: u64,
-    /// Set if it is the buffer of a delivery stream.
+    /// The delivery progress, if this shard is the buffer of a delivery stream.
     buffer: Option<Buffer>,
-    /// What a buffer has imported.
+    /// The last number that a buffer has imported from each origin, to ignore repeats.
     inbox: Inbox,
     /// Whether a buffer has changed since its workers were last woken.
     has_news: bool,
-    /// The meta row of the last cut.
+    /// The last saved meta row. A delta omits the row if it is unchanged.
     saved_meta: Option<MetaRecord>,
 }
 
 impl Shard {
-    /// A shard without records.
     pub(crate) fn new() -> Shard {
         Shard {
             clock: Clock::default(),
@@ -183,8 +216,8 @@ impl Shard {
         })
     }
 
-    /// Puts records unless that was done before under the same invocation. Nothing if a partition
-    /// key is longer than any caller may use.
+    /// Puts a call's records. A retry has the same invocation id, and gets the cached reply.
+    /// Returns `None` if a partition key is too long to encode.
     fn put_once(
         &mut self,
         now: Millis,
@@ -204,14 +237,14 @@ impl Shard {
             return Some(ShardAnswer::Rejected(ShardRejection::Closed.into()));
         }
         let placed = self.put(now, command, data);
-        // A call that found no room may find some when it is repeated.
+        // A call that was throttled completely is not cached, so that its retry can succeed.
         if let Some(key) = idempotency::key(invocation).filter(|_| !placed.numbers.is_empty()) {
             self.invocations.record(key, now, &placed);
         }
         Some(ShardAnswer::Placed(placed))
     }
 
-    /// The records that an earlier attempt of the call has put here.
+    /// Reports which records an earlier attempt of the call has put here, without putting any.
     fn recall(&mut self, now: Millis, invocation: &[u8]) -> ShardAnswer {
         let first = self.first_answer(now, invocation);
         ShardAnswer::Placed(first.unwrap_or_default())
@@ -321,8 +354,9 @@ impl StateMachine for Shard {
         self.message_bytes()
     }
 
-    /// Sequence numbers, iterators and consumers' checkpoints contain record indexes. A block has
-    /// consecutive indexes, so the open one is sealed first. A closed shard has missed no record.
+    /// Skips record indexes, because sequence numbers, iterators and consumers' checkpoints contain
+    /// them. A block has consecutive indexes, so the open one is sealed first. A closed shard
+    /// cannot have missed a record.
     fn skip_numbers(&mut self, skip: Skip) {
         self.objects.skip(skip);
         if self.is_closed {
@@ -339,7 +373,7 @@ impl StateMachine for Shard {
         (self.take_changes(), DeferredRows::default())
     }
 
-    /// Only a shard's cached replies can be too many for one cut.
+    /// Takes a portion of the cached replies. No other table can be too large for one delta.
     fn cut_some(&mut self, rows_max: usize) -> Option<Delta> {
         if self.invocations.changed_rows() <= rows_max {
             return None;
@@ -369,8 +403,9 @@ impl StateMachine for Shard {
         self.kept_records(now)
     }
 
-    /// Readers are at the end of a shard, not at its front: see [`blocks`]. A front of 0
-    /// says that the node has no room for either. A buffer is read from its front.
+    /// Evicts payloads, but keeps the newest blocks, because most readers are at the end. They are
+    /// evicted too if the node has no room (`front` is 0), or for a buffer, which is read from its
+    /// front.
     fn release(&mut self, stored: Vec<(u64, Stored)>, front: u64) {
         if front == 0 || self.buffer.is_some() {
             self.blocks.give_up_tail();

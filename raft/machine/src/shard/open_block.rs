@@ -1,7 +1,8 @@
-//! The open block holds the newest records until it is full.
+//! Collects a shard's newest records in memory, until they fill a block and are sealed.
 //!
-//! It is stored as pages, one row each. A full page never changes, so a checkpoint rewrites at most
-//! one page. Successive blocks reuse the same keys.
+//! Checkpoints must save these records too, but should not rewrite the whole block each time. So
+//! the block is divided into *pages*, each of which is one row. A full page never changes, so a
+//! checkpoint rewrites at most one page. Successive blocks reuse the same row keys.
 
 use bytes::{Bytes, BytesMut};
 use raft_types::Millis;
@@ -19,16 +20,16 @@ use crate::tables;
 const BLOCK_BYTES: u64 = 512 << 10;
 /// A block is also full at this many records, because finding one means scanning those before it.
 pub(super) const BLOCK_RECORDS: u32 = 4_096;
-/// A page is full at this size. A checkpoint rewrites at most one page, and a block has 16.
+/// A page is full at this size, so a block has up to 16 pages.
 const PAGE_BYTES: usize = 32 << 10;
 
-/// Records that came together, or were loaded together.
+/// Encoded records that arrived in one command, or were loaded from one row.
 struct Run {
     summary: Summary,
     bytes: Bytes,
 }
 
-/// Runs that are a row together. Never empty.
+/// Consecutive runs that are saved as one row. A page is never empty.
 #[derive(Default)]
 struct Page {
     runs: Vec<Run>,
@@ -39,17 +40,17 @@ struct Page {
 pub(super) struct OpenBlock {
     summary: Summary,
     pages: Vec<Page>,
-    /// The number of pages unchanged since the last cut.
+    /// The number of leading pages that are unchanged since the last delta.
     clean: usize,
     /// The number of pages that may have rows.
     saved: usize,
-    /// Where the next runs are written. Short ones share an allocation.
+    /// The spare buffer for the next runs, so that short runs share an allocation.
     room: BytesMut,
     origins: Origins,
 }
 
 impl OpenBlock {
-    /// An empty one before the record with index `next`.
+    /// Creates an empty block whose first record will have the index `next`.
     pub(super) fn new(next: u64) -> OpenBlock {
         OpenBlock {
             summary: Summary::before(next),
@@ -61,28 +62,27 @@ impl OpenBlock {
         }
     }
 
-    /// A summary of its records.
     pub(super) fn summary(&self) -> &Summary {
         &self.summary
     }
 
-    /// Whether it is to be sealed.
+    /// Returns whether the block must be sealed.
     pub(super) fn is_full(&self) -> bool {
         is_full(&self.summary)
     }
 
-    /// Its approximate size.
+    /// Returns the encoded size of the records.
     pub(super) fn bytes(&self) -> u64 {
         records::encoded_bytes(&self.summary)
     }
 
-    /// About how many bytes of memory it takes. A tiny record costs less than its run.
+    /// Estimates the block's memory. For tiny records, the runs cost more than the data.
     pub(super) fn memory_bytes(&self) -> u64 {
         let runs: usize = self.pages.iter().map(|page| page.runs.capacity()).sum();
         self.bytes() + (runs * size_of::<Run>()) as u64
     }
 
-    /// Adds records until it is full, and returns how many it took.
+    /// Adds records until the block is full, and returns how many were added.
     pub(super) fn take(
         &mut self,
         arrived: Millis,
@@ -133,7 +133,7 @@ impl OpenBlock {
         self.pages[last].runs.push(run);
     }
 
-    /// Takes out all records, as a block.
+    /// Empties the block, and returns its records as one payload.
     pub(super) fn seal(&mut self) -> (Summary, Payload, Origins) {
         let runs: Vec<&[u8]> = self.runs().map(|(_, bytes)| &bytes[..]).collect();
         let payload = Payload::of_parts(self.summary.newest(), &runs);
@@ -157,13 +157,13 @@ impl OpenBlock {
         self.summary = Summary::before(self.summary.end() + indexes);
     }
 
-    /// Its records in pieces.
+    /// Returns the runs of encoded records, oldest first.
     pub(super) fn runs(&self) -> impl Iterator<Item = (&Summary, &Bytes)> {
         let runs = self.pages.iter().flat_map(|page| &page.runs);
         runs.map(|run| (&run.summary, &run.bytes))
     }
 
-    /// The index of the first record that arrived at a time or later, or of the next one.
+    /// Returns the first index that arrived at `time` or later, or the next index if there is none.
     pub(super) fn first_since(&self, time: Millis) -> u64 {
         let mut runs = self.runs();
         let Some((summary, bytes)) = runs.find(|(summary, _)| summary.newest() >= time) else {
@@ -184,7 +184,7 @@ impl OpenBlock {
         pages.map(|(number, page)| Row::from((key(number), page.to_bytes())))
     }
 
-    /// Adds what changed since the last call.
+    /// Adds the rows that changed since the last call.
     pub(super) fn take_delta(&mut self, delta: &mut Delta) {
         delta.puts.extend(self.rows_from(self.clean));
         delta.deletes.extend((self.pages.len()..self.saved).map(key));
@@ -192,10 +192,10 @@ impl OpenBlock {
         self.saved = self.clean;
     }
 
-    /// The open block that begins with the record of index `first`, from its rows by number.
+    /// Rebuilds the block from its numbered pages. `first` is the index of its first record.
     ///
     /// # Errors
-    /// If these are no pages of one block.
+    /// Fails if the pages are damaged, out of order, or too many for an open block.
     pub(super) fn load(first: u64, rows: Vec<(u64, Bytes)>) -> Result<OpenBlock, LoadError> {
         let mut open = OpenBlock::new(first);
         for (number, bytes) in rows {

@@ -1,8 +1,12 @@
-//! The last call of each [idempotent producer](crate::command::producer).
+//! Deduplicates the calls of [idempotent producers](crate::command::producer) in one shard.
 //!
-//! A new shard inherits nothing. It rejects a call that its ancestors may have seen, until the node
-//! has asked them. Once it has stored a record of a producer, later calls cannot be in an ancestor:
-//! they began after all ancestors had closed.
+//! Cached replies cover an SDK's retries for a few minutes only. A producer numbers its calls
+//! instead, and the shard stores the last call of each. So a much later retry still adds no
+//! duplicate.
+//!
+//! After a split or merge, a new shard inherits nothing from its ancestors. It rejects a call that
+//! they may have seen, until the node has queried them. Once it has stored a producer's record,
+//! later calls cannot be in an ancestor, because they began after all ancestors had closed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +21,7 @@ use crate::command::producer::{Attempt, PRODUCERS_MAX, Produce, Produced};
 use crate::command::shard::{PutRecords, RecordEntry, ShardAnswer, ShardRejection};
 use crate::tables;
 
-/// A full table keeps a producer for this long after its last record. It equals the shortest
+/// A full table keeps a producer for this long after its last record. This equals the shortest
 /// retention, for which a closed shard is kept.
 const REMEMBERED: Millis = Millis(24 * 60 * 60 * 1000);
 /// The most records in a call.
@@ -27,7 +31,7 @@ const PRODUCER_BYTES: u64 = 256;
 
 type Id = [u8; 16];
 
-/// The producers that a shard remembers.
+/// The last call of each producer that has written to this shard.
 #[derive(Default)]
 pub(super) struct Producers {
     last_calls: BTreeMap<Id, Produced>,
@@ -130,7 +134,6 @@ impl Producers {
         }
     }
 
-    /// Restores a row.
     pub(super) fn load(&mut self, key: &[u8], value: Bytes) -> Result<(), LoadError> {
         let id = Id::try_from(&key[1..])
             .map_err(|_| LoadError::Damaged("a producer's id has the wrong length".to_owned()))?;

@@ -1,4 +1,8 @@
-//! The result of a read. Some of its records may still be in files.
+//! The second half of a shard read: fetches the chosen blocks, and extracts the records.
+//!
+//! A state machine does no I/O. So `Shard::read` (`view.rs`) only chooses blocks by their
+//! summaries, and returns [`FoundRecords`]. The caller completes that from memory, files or a
+//! bucket. Only this step sees single records, so it applies the exact limits.
 
 use std::io;
 
@@ -11,17 +15,17 @@ use crate::base::payload::{Packed, Payload, Stored};
 use crate::command::shard::{Records, Span};
 use crate::tier::RemoteRead;
 
-/// The record that reaches the wanted bytes must not take an answer beyond this, as in AWS.
+/// As in AWS, the last record of a reply must not take the reply beyond this size.
 const ANSWER_BYTES_MAX: u64 = 10 << 20;
 
-/// Records that were found. They are picked out of their blocks when these are read.
+/// The blocks that a read has chosen. `read` fetches them and extracts the requested records.
 #[derive(Clone)]
 pub struct FoundRecords {
     wanted: Wanted,
     span: Span,
-    /// Blocks, or parts of one, with the index of the first record of each.
+    /// Blocks and parts of the open block, each with the index of its first record.
     runs: Vec<(u64, Source)>,
-    /// The number of records in the runs. It is 0 for a bucket.
+    /// The number of records in `runs`. It is 0 if the records are in a bucket.
     count: u64,
     /// Replaces `runs` if the records are in a bucket.
     remote: Option<Box<RemoteRead>>,
@@ -35,7 +39,7 @@ pub struct FoundRecords {
 pub(super) struct Wanted {
     /// The index of the first record.
     pub(super) from: u64,
-    /// Records that arrived earlier are passed over.
+    /// Records that arrived earlier are skipped.
     pub(super) since: Millis,
     pub(super) records_max: u64,
     /// The read stops after the record that reaches this many bytes of data and keys.
@@ -50,12 +54,12 @@ pub(super) enum Source {
 }
 
 impl Wanted {
-    /// Whether the read has reached its limits.
+    /// Returns whether the read has reached its limits.
     fn is_met(&self, records: u64, bytes: u64) -> bool {
         records >= self.records_max || records > 0 && bytes >= self.bytes_max
     }
 
-    /// A lower bound on the wanted records and their bytes. The exact numbers need a read.
+    /// Returns a lower bound on the records and bytes that a block contributes to the read.
     fn least_of(&self, records: &Summary) -> (u64, u64) {
         if records.oldest() < self.since {
             return (0, 0);
@@ -76,14 +80,14 @@ impl From<&Payload> for Source {
     }
 }
 
-/// The records of a block.
+/// Returns the encoded records of a block's payload.
 pub(super) fn body(packed: &Packed) -> Bytes {
     let [_, body, _] = packed.shared();
     body
 }
 
 impl FoundRecords {
-    /// An empty result for a shard with this span.
+    /// Creates an empty result for a shard with this range of indexes.
     pub(super) fn new(wanted: Wanted, span: Span) -> FoundRecords {
         FoundRecords {
             wanted,
@@ -96,8 +100,7 @@ impl FoundRecords {
         }
     }
 
-    /// Takes as many of these as may be needed. They are all that there are from the first wanted
-    /// record on.
+    /// Takes runs until they certainly satisfy the read. `runs` must continue to the shard's end.
     pub(super) fn fill<'a>(&mut self, runs: impl Iterator<Item = (&'a Summary, Source)>) {
         let (mut records, mut bytes) = (0, 0);
         for (summary, source) in runs {
@@ -115,7 +118,7 @@ impl FoundRecords {
         self.next = self.next.max(self.span.end);
     }
 
-    /// Takes the records from an object, which `next` follows.
+    /// Reads from an object in a bucket instead. `next` describes the records after that object.
     pub(super) fn fill_remote(&mut self, remote: Box<RemoteRead>, next: &Summary) {
         (self.remote, self.next, self.next_arrived) = (Some(remote), next.first, next.oldest());
     }
@@ -140,7 +143,7 @@ impl FoundRecords {
             Source::InMemory(bytes) => Ok((first, bytes)),
             Source::OnDisk(stored) => Ok((first, stored.read_body()?)),
         };
-        // Each is tried, so that all damage is reported at once.
+        // Every block is read before an error is returned, so that all damage is reported at once.
         let runs: Vec<_> = runs.into_iter().map(read).collect();
         runs.into_iter().collect()
     }

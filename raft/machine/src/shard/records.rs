@@ -1,8 +1,11 @@
-//! The encoding of records within a block, and block summaries.
+//! The byte format of a shard's records within a block, and the summary of a block.
 //!
-//! Each record has a 14-byte header: arrival time (8), data length (4) and partition key length
-//! (2), all little-endian. The key and the data follow. The highest bit of
-//! the data length says that the data is an envelope.
+//! Records are packed back to back, so that a block is one payload. Each has a 14-byte header:
+//! arrival time (8), data length (4) and partition key length (2), all little-endian. The key and
+//! the data follow. The highest bit of the data length marks an *envelope*, which is encrypted
+//! data.
+//!
+//! A `BlockSummary` stays in memory, so that a read finds its block without touching the disk.
 
 use std::ops::Range;
 
@@ -13,7 +16,6 @@ use crate::command::envelope;
 use crate::command::shard::{Load, Record, RecordEntry};
 use crate::command::tier::{Extent, Object};
 
-/// The size of a record's header.
 pub(super) const HEADER_BYTES: usize = 14;
 
 /// The longest partition key that can be written, in bytes. Callers may use 256 characters.
@@ -22,14 +24,14 @@ pub(super) const KEY_BYTES_MAX: usize = u16::MAX as usize;
 /// The bit of the data length that marks an envelope.
 const ENVELOPE: u32 = 1 << 31;
 
-/// What the records of a command contain.
+/// Whether the records of a command hold plain data or envelopes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Data {
     Plain,
     Envelopes,
 }
 
-/// The position of a record's parts.
+/// A decoded header, with the byte ranges of the record's key and data.
 pub(super) struct Place {
     pub(super) arrived: Millis,
     key: Range<usize>,
@@ -38,7 +40,7 @@ pub(super) struct Place {
 }
 
 impl Place {
-    /// The bytes of its data and partition key.
+    /// Returns the size of the data and the partition key.
     pub(super) fn bytes(&self) -> u64 {
         (self.key.len() + self.data.len()) as u64
     }
@@ -48,7 +50,7 @@ impl Place {
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Damaged;
 
-/// Records that are read in their order, without copying their keys or data.
+/// Decodes records in order, without copying their keys or data.
 pub(super) struct Reader {
     bytes: Bytes,
     at: usize,
@@ -59,7 +61,7 @@ impl Reader {
         Reader { bytes, at: 0 }
     }
 
-    /// Where the next record is; none after the last one.
+    /// Locates the next record. Returns `None` after the last one.
     pub(super) fn next(&mut self) -> Result<Option<Place>, Damaged> {
         if self.at == self.bytes.len() {
             return Ok(None);
@@ -86,7 +88,7 @@ impl Reader {
         })
     }
 
-    /// The record at a place.
+    /// Builds a record that shares the block's memory.
     pub(super) fn record(&self, index: u64, place: Place) -> Result<Record, Damaged> {
         std::str::from_utf8(&self.bytes[place.key.clone()]).map_err(|_| Damaged)?;
         Ok(Record {
@@ -99,7 +101,7 @@ impl Reader {
     }
 }
 
-/// The bytes of a record's data and partition key.
+/// Returns the size of a record's data and partition key.
 pub(super) fn size(entry: &RecordEntry) -> u64 {
     (entry.partition_key.len() + entry.data.len()) as u64
 }
@@ -109,7 +111,7 @@ pub(super) fn plain_size(entry: &RecordEntry, data: Data) -> u64 {
     (entry.partition_key.len() + envelope::plain_bytes(&entry.data, data == Data::Envelopes)) as u64
 }
 
-/// The encoded size of these records.
+/// Returns the size of these records, including their headers.
 pub(super) fn encoded_bytes(records: &Summary) -> u64 {
     records.bytes.saturating_add(u64::from(records.count) * HEADER_BYTES as u64)
 }
@@ -142,27 +144,27 @@ pub(super) fn summarize(first: u64, bytes: &Bytes) -> Result<Summary, Damaged> {
     Ok(summary)
 }
 
-/// Describes consecutive records. Also the row of a sealed block.
+/// Describes consecutive records. It is also the summary row of a sealed block.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub(super) struct Summary {
-    /// The index of the first one, or of the next record if there are none.
+    /// The index of the first record, or of the next one if there are none.
     #[prost(uint64, tag = "1")]
     pub(super) first: u64,
     #[prost(uint32, tag = "2")]
     pub(super) count: u32,
-    /// When the first one arrived.
+    /// When the first record arrived.
     #[prost(uint64, tag = "3")]
     oldest_ms: u64,
-    /// When the last one arrived.
+    /// When the last record arrived.
     #[prost(uint64, tag = "4")]
     newest_ms: u64,
-    /// The bytes of their data and partition keys.
+    /// The total size of the records' data and partition keys.
     #[prost(uint64, tag = "5")]
     pub(super) bytes: u64,
 }
 
 impl Summary {
-    /// An empty summary before index `next`.
+    /// Creates an empty summary that starts at the index `next`.
     pub(super) fn before(next: u64) -> Summary {
         Summary { first: next, ..Summary::default() }
     }
@@ -188,7 +190,7 @@ impl Summary {
         }
     }
 
-    /// The index after the last one.
+    /// Returns the index after the last record.
     pub(super) fn end(&self) -> u64 {
         self.first.saturating_add(u64::from(self.count))
     }
@@ -201,7 +203,7 @@ impl Summary {
         Millis(self.newest_ms)
     }
 
-    /// One more record at the end.
+    /// Counts one more record at the end.
     pub(super) fn add(&mut self, arrived: Millis, bytes: u64) {
         *self = self.with(Summary {
             first: self.end(),
@@ -212,7 +214,7 @@ impl Summary {
         });
     }
 
-    /// Adds those that came since a time, if they came evenly.
+    /// Adds the records that arrived from `since` on to `load`, assuming an even rate.
     pub(super) fn add_load(&self, since: Millis, load: Load) -> Load {
         let took = self.newest_ms - self.oldest_ms.min(self.newest_ms);
         let part = match self.newest_ms.checked_sub(since.0) {
@@ -227,7 +229,7 @@ impl Summary {
         }
     }
 
-    /// These and the records that follow them.
+    /// Combines this summary with that of the records that follow.
     pub(super) fn with(self, next: Summary) -> Summary {
         match (self.count, next.count) {
             (_, 0) => self,
@@ -304,7 +306,7 @@ mod tests {
             bytes[at] = byte;
             summarize(0, &bytes.into())
         };
-        // A length that reaches too far, a key that is no text, and a time before the first one's.
+        // The damage: a length beyond the end, a key that is not UTF-8, and a time that goes back.
         assert_eq!(changed(11, 255), Err(Damaged));
         assert_eq!(changed(HEADER_BYTES, 255), Err(Damaged));
         assert_eq!(changed(one, 6), Err(Damaged));

@@ -1,31 +1,31 @@
-//! Retention of a shard's records.
+//! Drops a shard's records when they outlive its retention, or exceed its size limit.
 //!
 //! Expired records are hidden at once, and dropped when their whole block has expired. A longer
-//! retention does not revive them. A quiet shard may learn of the change late, so the settings
-//! carry the cutoff at the time of the change.
+//! retention does not revive them. An idle shard may learn of the change late, so the settings
+//! carry the cutoff that held at the time of the change.
 
 use raft_types::Millis;
 
 use super::Shard;
 use crate::command::shard::Configure;
 
-/// Blocks that are dropped with one batch.
+/// The limit on blocks that one batch drops.
 const EXPIRED_MAX: usize = 64;
 
 impl Shard {
-    /// Adopts settings that are newer than its own.
+    /// Adopts the settings, if they are newer than the current ones.
     pub(super) fn configure(&mut self, now: Millis, mut settings: Configure) {
         if settings.version <= self.settings.version {
             return;
         }
-        // Not kept among the settings: the rows have it once, as `kept_since`.
+        // The cutoff is taken out of the settings, so that the rows store it only once.
         let kept_since = Millis(std::mem::take(&mut settings.kept_since_ms));
         self.kept_since = self.kept_since.max(kept_since.min(now));
         self.settings = settings;
         self.kept_since = self.kept_since_at(now);
     }
 
-    /// Hides what is too old at `now`, and drops blocks.
+    /// Advances the cutoff to `now`, and drops a bounded number of expired blocks.
     pub(super) fn expire(&mut self, now: Millis) {
         self.kept_since = self.kept_since_at(now);
         self.objects.drop_while(|object| object.newest_ms < self.kept_since.0);
@@ -33,7 +33,7 @@ impl Shard {
             if !self.has_expired(now) {
                 return;
             }
-            // A size limit must not leave a hole behind objects.
+            // Objects are older than every block, so they must go first, or a hole would remain.
             self.objects.drop_before(u64::MAX);
             match self.blocks.front() {
                 Some(_) => self.blocks.pop(),
@@ -42,8 +42,8 @@ impl Shard {
         }
     }
 
-    /// Records that arrived earlier than this are not shown at `now`. A shard that does not know
-    /// its settings yet keeps everything.
+    /// Returns the expiry cutoff at `now`: records that arrived earlier are hidden. A shard without
+    /// a retention expires nothing new.
     pub(super) fn kept_since_at(&self, now: Millis) -> Millis {
         let now = self.clock.clamp(now);
         match self.settings.retention_ms {
@@ -56,7 +56,8 @@ impl Shard {
         }
     }
 
-    /// Whether blocks are too old at `now`, or too many. The next command drops some of them.
+    /// Returns whether a block has expired at `now`, or the size limit is exceeded. The next
+    /// command then drops blocks.
     pub fn has_expired(&self, now: Millis) -> bool {
         self.oldest().is_some_and(|oldest| oldest.newest_ms < self.kept_since_at(now).0)
             || (1..self.blocks.bytes()).contains(&self.settings.bytes_max)

@@ -1,4 +1,7 @@
-//! A shard's write limit per second.
+//! Enforces a shard's write limits: records and bytes per second.
+//!
+//! Throttling happens when a command is applied, by the batch's time. Each record is accepted or
+//! rejected singly, as in Kinesis's `PutRecords`. A limit of 0 means no limit.
 
 use raft_types::Millis;
 
@@ -22,7 +25,7 @@ pub(super) struct Throughput {
 }
 
 impl Throughput {
-    /// The usage at `now`.
+    /// Returns the usage at `now`. Each second that has passed removes one limit's worth.
     pub(super) fn at(self, now: Millis, limits: &Configure) -> Throughput {
         let seconds = now.0.saturating_sub(self.begin_ms) / SECOND_MS;
         if seconds == 0 {
@@ -41,8 +44,8 @@ impl Throughput {
         Throughput { begin_ms, records, bytes }
     }
 
-    /// Admits a record of `bytes`, if it fits. One above the limit fits into any second that is not
-    /// used up.
+    /// Admits a record of this size, if it fits. A record that exceeds the limit by itself fits
+    /// into any second that is not used up.
     pub(super) fn take(&mut self, bytes: u64, limits: &Configure) -> bool {
         let after = self.bytes.saturating_add(bytes);
         let is_too_much = match limits.bytes_per_second {
@@ -58,7 +61,7 @@ impl Throughput {
         true
     }
 
-    /// Whether there is no room for any record.
+    /// Returns whether this second has no room for any record.
     pub(super) fn is_full(&self, limits: &Configure) -> bool {
         let is_reached = |used: u64, limit: u64| limit > 0 && used >= limit;
         is_reached(self.records, u64::from(limits.records_per_second))

@@ -1,4 +1,8 @@
-//! A shard's side of tiering. Extents count records.
+//! Lets a shard move its oldest sealed blocks to a bucket, to free local disk.
+//!
+//! The leader uploads consecutive blocks as one *object*, and proposes `Tier` (`base/tier`). Each
+//! replica then drops those blocks. A shard's extents are ranges of record indexes. This file also
+//! has the queries that span both objects and local blocks.
 
 use raft_types::Millis;
 
@@ -13,7 +17,8 @@ impl Tiered for Shard {
         &self.objects
     }
 
-    /// Code has no retention, and some log groups have a size limit. Those stay local.
+    /// Returns the blocks that may move. A shard stays local if it has a size limit, like some log
+    /// groups, or no retention, like one that stores code. A buffer may always move.
     fn candidates(&self) -> Box<dyn Iterator<Item = (Extent, Payload)> + '_> {
         let is_stream = self.settings.retention_ms > 0 && self.settings.bytes_max == 0;
         let blocks = self.blocks.from(0).take_while(move |_| is_stream || self.buffer.is_some());
@@ -29,14 +34,14 @@ impl Shard {
         }
     }
 
-    /// The objects and sealed blocks for a reader that starts at this index and time.
+    /// Returns the summaries of the objects and sealed blocks from this index and time on.
     pub(super) fn sealed(&self, from: u64, since: Millis) -> impl Iterator<Item = Summary> {
         let objects = self.objects.find(from, since.0).map(Summary::of_object);
         let blocks = self.blocks.from(self.blocks.find(from, since));
         objects.chain(blocks.map(|block| block.summary))
     }
 
-    /// The records that expire next, as a whole.
+    /// Returns the range of the object or block that expires next.
     pub(super) fn oldest(&self) -> Option<Extent> {
         let open = Some(self.open.summary()).filter(|open| open.count > 0);
         let local = self.blocks.front().or(open);

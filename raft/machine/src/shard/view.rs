@@ -1,4 +1,7 @@
-//! Read-only queries on a shard.
+//! Read-only queries on a shard: reading records, its range of indexes, and its load.
+//!
+//! A read changes nothing, so it needs no log entry. Records expire between batches too, so each
+//! query takes the reader's time. `read` only chooses blocks; `read.rs` fetches and decodes them.
 
 use std::ops::{Range, RangeInclusive};
 
@@ -12,23 +15,22 @@ use crate::base::skip::STEP;
 use crate::command::shard::{Load, ReadRecords, Span};
 use crate::tier::Limits;
 
-/// A shard with more blocks, about 8 GiB, stays open: to load them would keep the next call
-/// waiting.
+/// A shard with more blocks, about 8 GiB, stays open, because reloading would delay the next call.
 const PARKED_MAX: usize = 16_384;
 
 impl Shard {
-    /// The version of the catalog's record that the settings are from.
+    /// Returns the version of the catalog record that the settings came from.
     pub fn config_version(&self) -> u64 {
         self.settings.version
     }
 
-    /// How long it keeps records. None before it has its settings: then it keeps all.
+    /// Returns how long records are kept, or `None` if no retention is set.
     pub fn retention(&self) -> Option<Millis> {
         Some(Millis(self.settings.retention_ms)).filter(|retention| retention.0 > 0)
     }
 
-    /// The shard's range at `now`. Once part of the oldest block or object has expired, `first` is
-    /// still its start. A read from there skips the expired records.
+    /// Returns the shard's range of indexes at `now`. If part of the oldest block or object has
+    /// expired, `first` is still its start. A read from there skips the expired records.
     pub fn span(&self, now: Millis) -> Span {
         let since = self.kept_since_at(now);
         let first = match self.sealed(0, since).next() {
@@ -44,26 +46,27 @@ impl Shard {
         }
     }
 
-    /// The indexes and arrival times of the records in a local block.
+    /// Returns the indexes and arrival times of the records in a local block.
     pub fn records_of_block(&self, number: u64) -> Option<(Range<u64>, RangeInclusive<Millis>)> {
         let summary = self.blocks.get(number)?.summary;
         Some((summary.first..summary.end(), summary.oldest()..=summary.newest()))
     }
 
-    /// Whether the throughput of this second is used up at `now`: a record put now is rejected.
+    /// Returns whether the write limit is used up at `now`, so that any record would be rejected.
     pub fn is_throttled(&self, now: Millis) -> bool {
         let throughput = self.throughput.at(self.clock.clamp(now), &self.settings);
         throughput.is_full(&self.settings)
     }
 
-    /// The load since a time. A block that began earlier is prorated.
+    /// Estimates the records and bytes written since a time. A block that began earlier is
+    /// prorated.
     pub fn load_since(&self, since: Millis) -> Load {
         let all = self.sealed(0, since).chain(self.open.runs().map(|(run, _)| *run));
         all.fold(Load::default(), |load, summary| summary.add_load(since, load))
     }
 
-    /// Finds records. Those that are too old at `now` are not among them.
-    /// A read from an object ends with that object, and may stop short of the wanted bytes.
+    /// Chooses the blocks for a read, without the records that have expired at `now`. A read from
+    /// an object ends with that object, so it may return less than was requested.
     pub fn read(&self, question: &ReadRecords, now: Millis) -> FoundRecords {
         let span = self.span(now);
         let is_sealed = question.from > span.first && question.from < self.open.summary().first;
@@ -99,8 +102,10 @@ impl Shard {
         found
     }
 
-    /// All records, if nothing is to be dropped. The oldest one counts as old as the newest one of
-    /// its block: before that is too old, nothing can be dropped.
+    /// Summarises the records for parking, or returns `None` if the shard must stay open.
+    ///
+    /// The oldest time is that of the first block's newest record, because nothing can be dropped
+    /// before that record expires.
     pub(super) fn kept_records(&self, now: Millis) -> Option<ParkedMessages> {
         let open = self.open.summary();
         let Some(oldest) = self.oldest() else {
@@ -122,7 +127,7 @@ impl Shard {
         })
     }
 
-    /// The approximate bytes of the records, in memory or in files.
+    /// Estimates the size of the local records, in memory or in files.
     pub(super) fn bytes(&self) -> u64 {
         self.blocks.bytes() + self.open.bytes()
     }

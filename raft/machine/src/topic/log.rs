@@ -1,7 +1,9 @@
-//! A topic's log: the messages that a subscriber may still need.
+//! Stores a topic's messages in publication order, while a subscriber or the archive needs them.
 //!
-//! Positions in the ring are consecutive and local to a replica. Sequences jump after a recovery,
-//! and only they appear in rows and commands. [`Gaps`] maps between the two.
+//! Messages are appended at the end and dropped from the front. Each has a *sequence*, which rows
+//! and commands use. Sequences jump after a recovery from a lost majority, so that none is reused.
+//! The ring in memory needs consecutive *positions*, which are local to a replica. [`SequenceGaps`]
+//! maps between the two.
 
 use std::ops::Range;
 
@@ -17,17 +19,17 @@ use crate::tables;
 /// AWS retries deliveries to its own services for 23 days.
 pub(super) const AGE_MAX: Millis = Millis(23 * 24 * 60 * 60 * 1000);
 
-/// Messages that are dropped for their age with one batch.
+/// The limit on expired messages that one batch drops.
 const EXPIRED_MAX: usize = 1_024;
 
-/// The log. Sequences begin at 1.
+/// A topic's messages. Sequences begin at 1.
 pub(super) struct Log {
-    /// By place: see [`Gaps`].
+    /// The payloads, by position.
     messages: Ring<Payload>,
     gaps: Gaps,
-    /// Their approximate bytes.
+    /// The approximate size of all payloads, in memory or in files.
     bytes: u64,
-    /// About how many of them are in memory.
+    /// The approximate memory of the payloads.
     memory_bytes: u64,
 }
 
@@ -36,10 +38,10 @@ impl Log {
         Log { messages: Ring::after(0), gaps: Gaps::default(), bytes: 0, memory_bytes: 0 }
     }
 
-    /// The log with these messages, after which `last` was the last one.
+    /// Rebuilds the log from a checkpoint. `last` is the last sequence that was used or skipped.
     ///
     /// # Errors
-    /// If some are missing, or have sequences that no message gets.
+    /// Fails if a message is missing, or if a sequence is out of range.
     pub(super) fn load(mut messages: Vec<(u64, Payload)>, last: u64) -> Result<Log, LoadError> {
         if messages.iter().any(|(sequence, _)| *sequence == 0) {
             return Err(LoadError::Damaged("a message before the first one".into()));
@@ -61,7 +63,7 @@ impl Log {
         Ok(Log { messages: Ring::load(messages, place)?, gaps, bytes, memory_bytes })
     }
 
-    /// Adds a message, which has [`Log::next`] as its sequence.
+    /// Appends a message, which gets the sequence that `next` returned.
     pub(super) fn push(&mut self, payload: Payload) {
         self.bytes += payload.approximate_bytes();
         self.memory_bytes += payload.memory_bytes();
@@ -73,12 +75,12 @@ impl Log {
         self.gaps.jump(self.messages.end(), self.next() + sequences);
     }
 
-    /// The sequence of the next message.
+    /// Returns the sequence that the next message will get.
     pub(super) fn next(&self) -> u64 {
         self.gaps.sequence(self.messages.end())
     }
 
-    /// The last sequence that was used or skipped; 0 before the first message.
+    /// Returns the last sequence that was used or skipped, or 0 before the first message.
     pub(super) fn last(&self) -> u64 {
         self.next() - 1
     }
@@ -87,24 +89,22 @@ impl Log {
         self.bytes
     }
 
-    /// How many messages there are.
     pub(super) fn len(&self) -> usize {
         self.messages.len()
     }
 
-    /// About how many bytes of memory it takes.
     pub(super) fn memory_bytes(&self) -> u64 {
         self.memory_bytes
     }
 
-    /// Messages after a sequence.
+    /// Returns the messages after a sequence, in order.
     pub(super) fn after(&self, sequence: u64) -> impl Iterator<Item = (u64, &Payload)> {
         let places = self.messages.numbers();
         let places = places.start.max(self.gaps.place(sequence + 1))..places.end;
         places.filter_map(|place| self.at(place))
     }
 
-    /// The number of messages after a sequence.
+    /// Counts the messages after a sequence.
     pub(super) fn count_after(&self, sequence: u64) -> u64 {
         let places = self.messages.numbers();
         places.end.saturating_sub(places.start.max(self.gaps.place(sequence + 1)))
@@ -114,7 +114,7 @@ impl Log {
         Some((self.gaps.sequence(place), self.messages.get(place)?))
     }
 
-    /// The sequence of the first message that was published at a time or later, or of the next one.
+    /// Returns the first sequence published at `time` or later, or the next one if there is none.
     pub(super) fn since(&self, time: Millis) -> u64 {
         let numbers = self.messages.numbers();
         let (mut begin, mut end) = (numbers.start, numbers.end);
@@ -128,7 +128,7 @@ impl Log {
         self.gaps.sequence(begin)
     }
 
-    /// Drops messages up to a sequence, but for those that are younger than `archive`.
+    /// Drops the messages up to `sequence`, except those younger than the `archive` period.
     pub(super) fn remove_until(&mut self, sequence: u64, now: Millis, archive: Millis) {
         let is_archived = |oldest: &Payload| archive.0 > 0 && oldest.sent().after(archive) > now;
         while self.gaps.sequence(self.messages.numbers().start) <= sequence
@@ -137,7 +137,7 @@ impl Log {
         {}
     }
 
-    /// Drops messages that are too old for any subscriber, and for an archive.
+    /// Drops a bounded number of messages that are older than both `AGE_MAX` and `archive`.
     pub(super) fn expire(&mut self, now: Millis, archive: Millis) {
         let age_max = AGE_MAX.max(archive);
         for _ in 0..EXPIRED_MAX {
@@ -157,8 +157,8 @@ impl Log {
         true
     }
 
-    /// Payloads that a checkpoint has put into files leave memory, but for the first `front`
-    /// messages.
+    /// Evicts payloads that a checkpoint has written to files. The first `front` messages stay in
+    /// memory.
     pub(super) fn release(&mut self, stored: Vec<(u64, Stored)>, front: u64) {
         let first = self.messages.numbers().start;
         for (sequence, stored) in stored {
@@ -177,7 +177,7 @@ impl Log {
         rows.extend(self.after(0).map(row));
     }
 
-    /// The sequence after those that the last cut held.
+    /// Returns the first sequence that is not yet in any delta.
     pub(super) fn saved_end(&self) -> u64 {
         self.gaps.sequence(self.messages.saved_end())
     }
@@ -188,7 +188,7 @@ impl Log {
         there.map(|(sequence, payload)| (sequence, row((sequence, payload))))
     }
 
-    /// How many messages are new since the last cut.
+    /// Counts the messages that are not yet in any delta.
     pub(super) fn new_messages(&self) -> usize {
         self.messages.new_entries()
     }
@@ -211,11 +211,11 @@ fn row((sequence, payload): (u64, &Payload)) -> Row {
     }
 }
 
-/// The jumps, oldest first. Without any, a place equals its sequence.
+/// The jumps in the sequences, oldest first. Without any, a position equals its sequence.
 #[derive(Default)]
 pub(super) struct Gaps(Vec<Gap>);
 
-/// The first place after a jump, and its sequence.
+/// The first position after a jump, and its sequence.
 #[derive(Clone, Copy)]
 struct Gap {
     place: u64,
@@ -223,13 +223,12 @@ struct Gap {
 }
 
 impl Gaps {
-    /// The sequence at a place.
     pub(super) fn sequence(&self, place: u64) -> u64 {
         let gap = self.0.iter().rfind(|gap| gap.place <= place);
         gap.map_or(place, |gap| gap.sequence + (place - gap.place))
     }
 
-    /// The first place whose sequence is at least `sequence`.
+    /// Returns the first position whose sequence is at least `sequence`.
     pub(super) fn place(&self, sequence: u64) -> u64 {
         let passed = self.0.partition_point(|gap| gap.sequence <= sequence);
         let gap = self.0[..passed].last();
@@ -237,15 +236,15 @@ impl Gaps {
         self.0.get(passed).map_or(place, |next| place.min(next.place))
     }
 
-    /// Continues with `sequence` at `place`, which no message has had yet.
+    /// Continues with `sequence` at `position`, which no message has had yet.
     pub(super) fn jump(&mut self, place: u64, sequence: u64) {
         self.0.push(Gap { place, sequence });
     }
 
-    /// Notes the sequence that a checkpoint has at the next place.
+    /// Records the sequence that a checkpoint has at the next position.
     ///
     /// # Errors
-    /// If no recovery explains a jump: messages are missing.
+    /// Fails if no recovery explains a jump, because then messages are missing.
     pub(super) fn load(&mut self, place: u64, sequence: u64) -> Result<(), LoadError> {
         let expected = self.sequence(place);
         if !skip::follows(expected, sequence) {

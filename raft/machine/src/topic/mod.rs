@@ -1,15 +1,44 @@
-//! A topic: its log of messages, its subscriptions, and their delivery progress.
+//! The state machine of an SNS topic: its messages, its subscriptions, and their progress.
 //!
-//! Invariants:
-//! - A message stays until every subscriber has it, or until it expires (`log.rs`). An archive
-//!   keeps it longer, for replays.
-//! - Only lagging subscribers have their own position, so a message costs the same for one
-//!   subscriber or ten thousand (`progress.rs`).
-//! - The partitions that a message may go to are fixed when it is published (`spread.rs`).
-//! - A subscriber gets what is published between its subscription and its end.
+//! # The problem
 //!
-//! The machine delivers nothing. The leader reads the log (`view.rs`), retries each delivery until
-//! it succeeds, and records the progress. Filtering and formatting happen outside the machine.
+//! A topic passes each message on to every subscriber, and may have ten thousand of them. A copy
+//! for each would be too costly, and one unreachable subscriber must not delay the others. The
+//! subscribers are outside this Raft group, so delivery cannot be part of applying a command.
+//!
+//! # The data structure
+//!
+//! The topic stores each message once, in a log (`log.rs`), under a rising *sequence*. All
+//! subscribers share one position in that log. Only a subscriber that has fallen *behind* has a
+//! position of its own (`progress.rs`).
+//!
+//! ```text
+//!   sequence:     1     2  |  3     4     5  |  6     7
+//!                 dropped  |   kept for B    |  not yet delivered
+//!                          ^                 ^
+//!                   behind[B] = 2        done = 5, for all other subscribers
+//! ```
+//!
+//! The machine delivers nothing, and neither filters nor formats. The leader works in *rounds*. It
+//! reads the messages after `done` (`view.rs`), delivers them, and proposes `Advance` with the
+//! result. A new leader repeats an unfinished round. A subscribed queue remembers the last sequence
+//! that it accepted from each subscription, so it ignores the repeats.
+//!
+//! - A subscriber gets the messages that are published between its subscription and its end.
+//! - A message stays until every subscriber has it, or for at most 23 days. An *archive* keeps it
+//!   for the archive's period as well, so that a subscriber can replay it.
+//! - The queue partitions that a message may go to are fixed when it is published (`spread.rs`).
+//!
+//! # An example
+//!
+//! Queues A and B subscribe to a topic without an archive. Messages 1 to 5 are published.
+//!
+//! 1. In round 0, the leader delivers all five to A. B takes 1 and 2, and then becomes unreachable.
+//! 2. The leader proposes `Advance`: round 0 is done up to 5, except that B is at 2. The machine
+//!    drops messages 1 and 2. After two more are published, it is in the state shown above.
+//! 3. Round 1 delivers 6 and 7 to A, without waiting for B. Now `done` is 7.
+//! 4. B returns and takes 3 to 7. `CatchUp` moves its position to 7, and the log becomes empty.
+//! 5. A later round includes B again, and its `Advance` removes B's own position.
 
 use std::collections::BTreeSet;
 
@@ -55,27 +84,28 @@ use progress::Progress;
 use rows::MetaRecord;
 use subscriptions::Subscriptions;
 
-/// The state of a topic.
+/// The replicated state of a topic.
 pub struct Topic {
     clock: Clock,
     level: Level,
     settings: Configure,
     log: Log,
-    /// The archived messages before the log.
+    /// The oldest archived messages, which have moved from the log to a bucket (`tier.rs`).
     objects: Objects,
     subscriptions: Subscriptions,
     progress: Progress,
     deduplication: Deduplication,
     inbox: Inbox,
-    /// For a call that made or changed a subscription, it has its id and number.
+    /// Cached replies, for SDK retries. A call that created or changed a subscription leaves that
+    /// subscription's id and number here.
     invocations: Window<SentIds>,
-    /// The meta row of the last cut.
+    /// The last saved meta row. A delta omits the row if it is unchanged.
     saved_meta: Option<MetaRecord>,
-    /// Until `take_wakes`.
+    /// The background workers to wake, until `take_wakes` collects them.
     wakes: BTreeSet<Wake>,
 }
 
-/// The batch's context for each of its commands.
+/// The time and random seed of a batch. All its commands share them, on every replica.
 #[derive(Clone, Copy)]
 struct ApplyContext {
     now: Millis,
@@ -83,7 +113,6 @@ struct ApplyContext {
 }
 
 impl Topic {
-    /// A topic without messages or subscribers.
     pub(crate) fn new() -> Topic {
         Topic {
             clock: Clock::default(),
@@ -130,8 +159,8 @@ impl Topic {
         }
     }
 
-    /// Only what is published is remembered under its invocation. To repeat any other operation
-    /// does no harm.
+    /// Applies an operation. Only `Publish`, `Subscribe` and `SetSubscription` cache their replies,
+    /// because the other operations are safe to repeat.
     fn perform(&mut self, context: ApplyContext, invocation: &[u8], op: TopicOp) -> TopicAnswer {
         match op {
             TopicOp::Publish(publish) => self.publish_once(context, invocation, &publish),
@@ -167,7 +196,7 @@ impl Topic {
         }
     }
 
-    /// Drops messages that every subscriber has, once the archive does not keep them any more.
+    /// Drops the messages that every subscriber has, unless the archive still keeps them.
     fn trim(&mut self, now: Millis) {
         if !self.subscriptions.has_confirmed() {
             self.progress.advance(self.log.last());
@@ -263,7 +292,7 @@ impl StateMachine for Topic {
         self.invocations.stats()
     }
 
-    /// A topic whose subscribers have everything has nothing to do.
+    /// A topic may be parked once its subscribers have all messages.
     fn parked_messages(&self, now: Millis) -> Option<ParkedMessages> {
         self.archived_messages(now)
     }

@@ -1,7 +1,11 @@
-//! Delivery progress of subscribers: Advance and CatchUp.
+//! Records how far each subscriber of a topic has got: the commands `Advance` and `CatchUp`.
 //!
-//! Only a round of deliveries decides who is behind, and an outdated round changes nothing.
-//! Otherwise a round that missed a subscriber could mark it as up to date.
+//! The leader delivers new messages to all subscribers in a *round*, and then proposes `Advance`.
+//! Subscribers share one position, so a round costs the same state for any number of them. One that
+//! failed is *behind*: it gets its own position, which `CatchUp` moves.
+//!
+//! Only `Advance` returns a subscriber to the shared position, and only for the current round.
+//! Otherwise an old leader's round, which skipped a subscriber, could mark it as up to date.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +21,7 @@ use crate::tables;
 /// The common position of all subscribers, and one for each that is behind.
 #[derive(Default)]
 pub(super) struct Progress {
-    /// How many rounds have ended: see [`self`].
+    /// The number of rounds that have ended, which is also the number of the current round.
     pub(super) rounds: u64,
     done: u64,
     behind: BTreeMap<u64, u64>,
@@ -25,17 +29,17 @@ pub(super) struct Progress {
 }
 
 impl Progress {
-    /// The sequence up to which all subscribers that are not behind are done.
+    /// Returns the last delivered sequence of all subscribers that are not behind.
     pub(super) fn done(&self) -> u64 {
         self.done
     }
 
-    /// The positions of lagging subscribers, by number.
+    /// Returns the positions of the subscribers that are behind, by subscription number.
     pub(super) fn behind(&self) -> &BTreeMap<u64, u64> {
         &self.behind
     }
 
-    /// The sequence up to which all subscribers are done.
+    /// Returns the last sequence that every subscriber has.
     pub(super) fn least(&self) -> u64 {
         self.behind.values().copied().fold(self.done, u64::min)
     }
@@ -44,7 +48,7 @@ impl Progress {
         self.done = self.done.max(to);
     }
 
-    /// Everything up to `to` is done for all but those that are behind.
+    /// Ends the current round, and moves the common position to `to`.
     pub(super) fn end_round(&mut self, to: u64) {
         self.rounds += 1;
         self.advance(to);
@@ -60,7 +64,7 @@ impl Progress {
         self.touched.insert(subscription);
     }
 
-    /// A subscription begins with messages that the others have, or that a round is delivering now.
+    /// Gives a new subscription number its own position, for a replay or after a recovery.
     pub(super) fn begin_behind(&mut self, subscription: u64, done: u64) {
         self.behind.insert(subscription, done);
         self.touched.insert(subscription);
@@ -74,7 +78,7 @@ impl Progress {
         }
     }
 
-    /// A subscription has ended.
+    /// Forgets the position of a subscription that has ended.
     pub(super) fn remove(&mut self, subscription: u64) {
         if self.behind.remove(&subscription).is_some() {
             self.touched.insert(subscription);
@@ -99,10 +103,10 @@ impl Progress {
         }
     }
 
-    /// Restores a row.
+    /// Restores a subscriber's position from its row.
     ///
     /// # Errors
-    /// If the row is invalid.
+    /// Fails if the row is invalid.
     pub(super) fn load(&mut self, row: &[u8], value: Bytes) -> Result<(), LoadError> {
         let Behind { subscription, done } = Behind::decode(value)
             .map_err(|error| LoadError::undecodable(tables::SUBSCRIBERS_BEHIND, error))?;
@@ -118,7 +122,7 @@ impl Progress {
     /// Restores the common position, after the rows. `last` is the topic's last sequence.
     ///
     /// # Errors
-    /// If a position lies beyond `last`.
+    /// Fails if a position lies beyond `last`.
     pub(super) fn load_done(&mut self, rounds: u64, done: u64, last: u64) -> Result<(), LoadError> {
         let most = self.behind.values().copied().fold(done, u64::max);
         if most > last || rounds >= NUMBERS_END {
@@ -140,7 +144,7 @@ impl Topic {
         if command.round == self.progress.rounds {
             self.progress.end_round(command.to.min(self.log.last()));
             for subscriber in &command.subscribers {
-                // A subscription that has ended since needs nothing.
+                // A subscription that ended during the round must not hold messages back.
                 let found = self.subscriptions.get(subscriber.subscription);
                 if found.is_some_and(|found| !found.is_pending()) {
                     self.progress.put(*subscriber);

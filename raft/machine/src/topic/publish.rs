@@ -1,4 +1,8 @@
-//! Publish: appends messages, except duplicates, and caches the reply.
+//! Appends messages to a topic's log, each exactly once.
+//!
+//! `Publish` comes from clients, and `Accept` from another Raft group's outbox. Three things can
+//! repeat a message, and each has its check. An SDK's retry gets the cached reply. An outbox's
+//! resend is caught by the inbox. A known deduplication id yields the original message's id.
 
 use raft_types::planted::{Bug, planted};
 
@@ -12,7 +16,7 @@ use crate::command::queue::{Sent, SentEntry};
 use crate::command::topic::{Accept, Done, Publish, PublishEntry, TopicAnswer};
 
 impl Topic {
-    /// Publishes unless that was done before under the same invocation.
+    /// Publishes a call's messages. A retry has the same invocation id, and gets the cached reply.
     pub(super) fn publish_once(
         &mut self,
         context: ApplyContext,
@@ -51,7 +55,8 @@ impl Topic {
         Sent { entries: entries.collect() }
     }
 
-    /// Adds a message, or finds the one that it repeats. An entry of the same command counts too.
+    /// Adds a message, or returns the original of a duplicate. The original may be in the same
+    /// command.
     fn add_once(&mut self, context: ApplyContext, entry: &PublishEntry) -> Original {
         if entry.deduplication_id.is_empty() {
             return self.add(context, entry);

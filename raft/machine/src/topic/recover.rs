@@ -1,15 +1,16 @@
-//! Renumbers subscriptions after a recovery (`base/skip.rs`).
+//! Renumbers a topic's messages, rounds and subscriptions after a recovery (`base/skip.rs`).
 //!
-//! A queue remembers which subscriptions have ended. If the survivor missed such an end, the queue
-//! would reject that subscription's messages forever. So each subscription gets a new number and
-//! keeps its id, as for a replay. A message is delivered again if the survivor missed its delivery.
+//! A recovery continues a Raft group from one surviving replica, which may lack the latest entries.
+//! A queue remembers which subscription numbers have ended. If the survivor missed such an end, the
+//! queue would reject that subscription's messages forever. So each subscription gets a new number
+//! and keeps its id. A message is delivered again if the survivor missed its delivery.
 
 use super::Topic;
 use super::subscribe::NUMBER_MAX;
 use crate::Skip;
 use crate::command::topic::Subscription;
 
-/// What one recovery adds to subscription numbers. All recoveries together take half of them.
+/// The subscription numbers that one recovery skips. All recoveries together use half the range.
 const SUBSCRIPTIONS_STEP: u64 = 1 << 18;
 
 impl Topic {
@@ -21,8 +22,8 @@ impl Topic {
         self.pass_gap();
     }
 
-    /// Ends the rounds at the last sequence if no message is left for them. A round cannot pass
-    /// skipped sequences by itself: it ends at its last message.
+    /// Moves the common position over skipped sequences, if no message is left to deliver. A round
+    /// cannot do that, because it ends at its last message.
     pub(super) fn pass_gap(&mut self) {
         if self.log.after(self.progress.done()).next().is_none() {
             self.progress.advance(self.log.last());

@@ -1,13 +1,14 @@
-//! Records which partitions of a standard queue share a subscription's messages.
+//! Keeps deliveries to a standard queue free of duplicates while that queue gains partitions.
 //!
-//! Only the partition that has taken a message recognises its retry. So every leader must choose
-//! the same partition, whatever it knows of the queue's growth. A spread therefore applies only to
-//! messages that are published after it: a replica that has a message also has its spread.
+//! Only the partition that accepted a message recognises its repeat. So every leader of the topic
+//! must choose the same partition, whatever it knows of the queue's growth. A subscription's
+//! *spread* fixes the partitions to choose from. It applies only to messages published after it, so
+//! a replica that has a message also has its spread.
 
 use super::Topic;
 use crate::command::topic::{Grown, Spread};
 
-/// Spreads of one subscription. Further growth goes unused until old messages leave the log.
+/// The limit on one subscription's spreads. More growth is ignored until old messages are dropped.
 const SPREADS_MAX: usize = 16;
 
 impl Topic {
@@ -39,7 +40,8 @@ mod tests {
     use crate::command::topic::{Advance, TopicOp};
     use crate::{Machine, MachineKind};
 
-    /// Reports a growth, and returns the spreads of the only subscription after a restart.
+    /// Reports a new last partition, reloads the topic, and returns its only subscription's
+    /// spreads.
     fn grow(topic: &mut Machine, last_partition: u64) -> Vec<(u64, u64)> {
         let advance = Advance {
             round: topic.as_topic().unwrap().round(),

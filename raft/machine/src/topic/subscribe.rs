@@ -1,4 +1,6 @@
-//! Commands about subscriptions.
+//! The commands that create, confirm, change, list and end a topic's subscriptions.
+//!
+//! A subscription has an *id*, which clients see, and a *number*, which subscribed queues use.
 //!
 //! - Each call takes effect once. A partitioned node may deliver a first attempt long after its
 //!   retry, and must not undo later changes.
@@ -22,16 +24,16 @@ use crate::command::topic::{
     Subscription, TopicAnswer, TopicRejection, Unsubscribe,
 };
 
-/// Its number is part of a queue's name for it: see
+/// The highest subscription number. It is bounded because a queue packs it into an origin: see
 /// [`origin_of_subscription`](crate::command::queue::origin_of_subscription).
 pub(super) const NUMBER_MAX: u64 = (1 << 27) - 1;
-/// Reminders that are allowed from the start.
+/// How often a confirmation request may be repeated before the rate limit applies.
 const FREE_REMINDERS: u64 = 10;
-/// One more is allowed after each such interval.
+/// One more repeat is allowed after each such interval.
 const REMINDER_INTERVAL: Millis = Millis(10 * 60 * 1000);
 
 impl Topic {
-    /// Makes a subscription, or finds the one of the same endpoint.
+    /// Creates a subscription, or returns the existing one of the same endpoint.
     pub(super) fn subscribe(&mut self, context: ApplyContext, command: Subscribe) -> TopicAnswer {
         let wanted = command.subscription.unwrap_or_default();
         let of_endpoint =
@@ -59,7 +61,7 @@ impl Topic {
         let number = self.subscriptions.last;
         // The command has an id only if the node had to sign it.
         let id = if wanted.id.is_empty() {
-            // It must not be that of a message of the same batch.
+            // The inverted seed keeps the id distinct from the message ids of this batch.
             Bytes::copy_from_slice(&message_id(!context.seed, context.now, number))
         } else {
             wanted.id.clone()
@@ -87,7 +89,8 @@ impl Topic {
         }
     }
 
-    /// From now on the subscriber gets messages. To confirm again changes nothing.
+    /// Confirms a pending subscription, or restores an ended one. It gets messages from now on. A
+    /// second confirmation changes nothing.
     pub(super) fn confirm(&mut self, command: &Confirm) -> TopicAnswer {
         let Some(found) = self.subscriptions.of_token(&command.token).cloned() else {
             return rejected(TopicRejection::NoSuchToken);
@@ -98,7 +101,7 @@ impl Topic {
         let of_endpoint = self.subscriptions.of_endpoint(&found.protocol, &found.endpoint);
         let newer = of_endpoint.filter(|_| found.ended).cloned();
         if let Some(newer) = newer {
-            // It has subscribed again since.
+            // The endpoint has subscribed again in the meantime, so the ended one is obsolete.
             self.remove(found.number);
             return TopicAnswer::Subscription((*newer).clone());
         }
@@ -185,8 +188,8 @@ impl Topic {
         TopicAnswer::Subscription((*subscription).clone())
     }
 
-    /// Runs `change`, unless it has succeeded under this invocation. A repetition gets the
-    /// subscription as it is now. If that is gone, it gets `wanted` with the first answer's id.
+    /// Runs `change`, unless it already succeeded under this invocation id. A retry gets the
+    /// current subscription. If that is gone, the retry gets `wanted` with the first reply's id.
     pub(super) fn change_once(
         &mut self,
         context: ApplyContext,
@@ -216,7 +219,8 @@ impl Topic {
         answer
     }
 
-    /// Answers a `Subscribe` with the subscription as it was found, and counts the reminder.
+    /// Answers a repeated `Subscribe`. For a pending subscription, it counts against the rate
+    /// limit.
     fn subscribe_again(&mut self, now: Millis, found: Subscription) -> TopicAnswer {
         if !found.is_pending() {
             return TopicAnswer::Subscription(found);
@@ -229,7 +233,7 @@ impl Topic {
         TopicAnswer::Subscription(found)
     }
 
-    /// Begins a replay.
+    /// Starts a replay: the subscription gets a new number, and a position in the past.
     pub(super) fn replay(&mut self, subscription: Subscription, replay: Replay) -> TopicAnswer {
         if self.subscriptions.last >= NUMBER_MAX {
             return rejected(TopicRejection::TooManySubscriptions);
@@ -272,7 +276,7 @@ pub(super) fn rejected(why: TopicRejection) -> TopicAnswer {
     TopicAnswer::Rejected(why.into())
 }
 
-/// Whether a subscription has grown beyond its bound.
+/// Returns whether a subscription exceeds the size limit. One that has not grown is accepted.
 fn is_too_large(subscription: &Subscription, bytes_before: usize) -> bool {
     subscription.encoded_len() > SUBSCRIPTION_BYTES_MAX.max(bytes_before)
 }
@@ -351,7 +355,7 @@ mod tests {
         assert_eq!(all(&mut topic)[0].attributes["RawMessageDelivery"], "false");
     }
 
-    /// How many of 20 calls of `Subscribe` succeed.
+    /// Calls `Subscribe` 20 times, and counts the calls that succeed.
     fn accepted(topic: &mut Machine, now_ms: u64) -> usize {
         let subscribe = TopicOp::Subscribe(Subscribe {
             subscription: Some(Subscription { token: "token".into(), ..Subscription::default() }),

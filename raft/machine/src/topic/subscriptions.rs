@@ -1,4 +1,8 @@
-//! The subscriptions of a topic, by number, by id and by endpoint.
+//! The table of a topic's subscriptions, with an index for each way to find one.
+//!
+//! Deliveries use a subscription's number, and clients use its id. `Subscribe` looks up the
+//! endpoint, to avoid duplicates. An ended subscription stays for 48 hours if it has a token that
+//! can restore it. The commands that change the table are in `subscribe.rs`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound::{Excluded, Included, Unbounded};
@@ -14,27 +18,25 @@ use crate::tables;
 
 /// AWS deletes subscriptions that nobody has confirmed for 48 hours.
 const PENDING_MAX: Millis = Millis(48 * 60 * 60 * 1000);
-/// Subscriptions that are listed at a time.
+/// The limit on subscriptions in one page of a listing.
 const LISTED_MAX: u32 = 1_000;
-/// Estimated memory of a subscription beside its contents.
+/// The estimated memory of a subscription, without its contents.
 const OVERHEAD_BYTES: u64 = 1_024;
 
-/// All subscriptions.
 #[derive(Default)]
 pub(super) struct Subscriptions {
     by_number: BTreeMap<u64, Arc<Subscription>>,
     by_id: BTreeMap<Bytes, u64>,
     by_endpoint: BTreeMap<(String, String), u64>,
-    /// Subscriptions waiting to be confirmed or restored, and since when. The latter are not
-    /// indexed above.
+    /// The start time and number of each subscription that waits to be confirmed or restored. Ended
+    /// ones are not in `by_id` or `by_endpoint`.
     waiting: BTreeSet<(u64, u64)>,
-    /// Numbers that replays have taken, for subscriptions that had one.
+    /// The count of numbers that replays and recoveries used up. They do not count as deletions.
     pub(super) replays: u64,
-    /// The number of the last one.
+    /// The last subscription number that was used or skipped.
     pub(super) last: u64,
-    /// Rises with each change. No part of the state.
+    /// Rises with each change, so that a reader can cache subscriptions. It is not replicated.
     pub(super) version: u64,
-    /// Their approximate memory.
     pub(super) memory_bytes: u64,
     touched: BTreeSet<u64>,
 }
@@ -53,13 +55,13 @@ impl Subscriptions {
         self.get(*self.by_endpoint.get(&key)?)
     }
 
-    /// The subscription that waits for this token, or was confirmed by it.
+    /// Finds the subscription that waits for this token, or was confirmed by it.
     pub(super) fn of_token(&self, token: &str) -> Option<&Arc<Subscription>> {
         let mut all = self.by_number.values();
         all.find(|known| !token.is_empty() && (known.token == token || known.used_token == token))
     }
 
-    /// A subscription that has waited too long.
+    /// Returns a subscription that has waited too long to be confirmed or restored.
     pub(super) fn overdue(&self, now: Millis) -> Option<u64> {
         let (since, number) = *self.waiting.first()?;
         (Millis(since).after(PENDING_MAX) <= now).then_some(number)
@@ -69,17 +71,16 @@ impl Subscriptions {
         self.by_number.values()
     }
 
-    /// The number of confirmed and pending subscriptions.
+    /// Counts the confirmed and pending subscriptions.
     pub(super) fn count(&self) -> u64 {
         self.by_id.len() as u64
     }
 
-    /// Whether any subscription is confirmed.
     pub(super) fn has_confirmed(&self) -> bool {
         self.by_number.len() > self.waiting.len()
     }
 
-    /// Adds a subscription, or replaces it.
+    /// Adds a subscription, or replaces the one with the same number.
     pub(super) fn put(&mut self, subscription: Subscription) -> Arc<Subscription> {
         let subscription = Arc::new(subscription);
         let (number, id) = (subscription.number, subscription.id.clone());
@@ -150,10 +151,10 @@ impl Subscriptions {
         }
     }
 
-    /// Restores a row.
+    /// Restores a subscription from its row.
     ///
     /// # Errors
-    /// If it is invalid, or conflicts with another subscription.
+    /// Fails if the row is invalid, or conflicts with another subscription.
     pub(super) fn load(&mut self, row: &[u8], value: Bytes) -> Result<(), LoadError> {
         let subscription = Subscription::decode(value)
             .map_err(|error| LoadError::undecodable(tables::SUBSCRIPTIONS, error))?;
@@ -177,7 +178,7 @@ impl Subscriptions {
     /// Restores the counters, after the rows.
     ///
     /// # Errors
-    /// If they are too low for the subscriptions.
+    /// Fails if the counters are too low for the loaded subscriptions.
     pub(super) fn load_counts(&mut self, last: u64, replays: u64) -> Result<(), LoadError> {
         let highest = self.by_number.keys().next_back().copied().unwrap_or(0);
         let there = self.by_id.len() as u64;
@@ -191,7 +192,8 @@ impl Subscriptions {
     }
 }
 
-/// Its contents count twice: an index has the endpoint, and the leader parses the policies.
+/// Estimates a subscription's memory. The contents count twice, because an index copies the
+/// endpoint and the leader parses the policies.
 fn memory_bytes(subscription: &Subscription) -> u64 {
     OVERHEAD_BYTES + 2 * subscription.encoded_len() as u64
 }

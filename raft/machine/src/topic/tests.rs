@@ -1,3 +1,9 @@
+//! Tests of the topic machine: when it keeps and drops messages, and how subscriptions change.
+//!
+//! The tests apply commands directly, without Raft, and play the leader's part. `end_round` reports
+//! a round of deliveries, and `catch_up` reports the progress of a lagging subscriber. Some tests
+//! reload the topic from its rows, as a restart would. Other test modules share these helpers.
+//!
 use super::*;
 use crate::command::topic::{
     Accept, Advance, Behind, Confirm, List, Publish, PublishEntry, Replay, SetSubscription,
@@ -61,14 +67,14 @@ fn catch_up(topic: &mut Machine, subscriber: Behind) {
     apply(topic, 1_000, b"", TopicOp::CatchUp(subscriber));
 }
 
-/// The bodies of the messages after a sequence.
+/// Returns the bodies of the messages after a sequence.
 fn after(topic: &Machine, sequence: u64) -> Vec<String> {
     let messages = topic.as_topic().unwrap().messages_after(sequence, 100, 1 << 20);
     let messages = messages.read().unwrap().into_iter();
     messages.map(|message| String::from_utf8(message.body.to_vec()).unwrap()).collect()
 }
 
-/// What a restart makes of it.
+/// Reloads the topic from its rows, as a restart would, and checks that the state is equal.
 pub(super) fn reloaded(topic: &Machine) -> Machine {
     let rows = topic.rows().into_iter().map(|row| (row.key, row.value.encode()));
     let loaded = Machine::load(MachineKind::Topic, rows).unwrap();
@@ -93,7 +99,7 @@ fn messages_stay_until_the_last_subscriber_has_them() {
     assert_eq!(after(&topic, 1), ["x", "y", "z"]);
     catch_up(&mut topic, behind(2, 2));
     assert_eq!(after(&topic, 1), ["y", "z"]);
-    // What comes late says nothing new.
+    // A late report does not move the position backwards.
     catch_up(&mut topic, behind(2, 1));
     assert_eq!(topic.as_topic().unwrap().behind().get(&2), Some(&2));
     catch_up(&mut topic, behind(2, 3));
@@ -112,7 +118,8 @@ fn a_round_that_left_out_a_subscriber_cannot_end_after_that_has_come_back() {
     end_round(&mut topic, 0, 1, &[behind(2, 0)]);
     publish(&mut topic, 1_000, &["y"]);
     catch_up(&mut topic, behind(2, 1));
-    // An earlier leader sends "y" to the first subscriber only. The next one ends a round before.
+    // An old leader delivers "y" to the first subscriber only. But the new leader ends the same
+    // round first, so the old leader's report must be ignored.
     end_round(&mut topic, 1, 1, &[behind(2, 1)]);
     end_round(&mut topic, 1, 2, &[]);
     assert_eq!(after(&topic, 0), ["y"]);
@@ -130,7 +137,7 @@ fn a_subscription_that_ends_holds_nothing_back() {
     let unsubscribe = Unsubscribe { id: gone.id.clone(), ..Unsubscribe::default() };
     apply(&mut topic, 1_000, b"", TopicOp::Unsubscribe(unsubscribe));
     assert_eq!(after(&topic, 0), [""; 0]);
-    // A delivery that was under way says so only now.
+    // A round that began before the subscription ended reports it as behind.
     end_round(&mut topic, 1, 1, &[behind(gone.number, 0)]);
     assert!(topic.as_topic().unwrap().behind().is_empty());
     let listed = apply(&mut topic, 1_000, b"", TopicOp::List(List { max: 10, ..List::default() }));
@@ -200,7 +207,7 @@ fn an_archive_keeps_messages_and_replays_them() {
     publish(&mut topic, 2_000, &["a"]);
     publish(&mut topic, 3_000, &["b"]);
     publish(&mut topic, 4_000, &["c"]);
-    // Nobody has subscribed, and all are kept.
+    // The archive keeps all messages, although nobody has subscribed.
     assert_eq!(after(&topic, 0), ["a", "b", "c"]);
     assert_eq!(topic.parked_messages(Millis(4_000)).unwrap().count, 3);
 
@@ -215,7 +222,7 @@ fn an_archive_keeps_messages_and_replays_them() {
     let TopicAnswer::Subscription(again) = answer else {
         panic!("{answer:?}");
     };
-    // To queues it is another subscription.
+    // A replay gets a new number, so that a queue accepts the messages again.
     assert_eq!((again.number, again.after, again.replayed_until), (2, 1, 3));
     assert_eq!(again.id, first.id);
     assert_eq!(topic.as_topic().unwrap().behind().get(&2), Some(&1));
@@ -223,7 +230,7 @@ fn an_archive_keeps_messages_and_replays_them() {
     end_round(&mut topic, 0, 3, &[behind(2, 3)]);
     assert!(!topic.as_topic().unwrap().has_undelivered());
 
-    // What is too old goes with the next command.
+    // The next command drops the messages that have outlived the archive period.
     assert!(topic.as_topic().unwrap().has_expired(Millis(12_000)));
     apply(&mut topic, 13_000, b"", TopicOp::List(List::default()));
     assert_eq!(after(&topic, 0), ["c"]);

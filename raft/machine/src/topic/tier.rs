@@ -1,6 +1,8 @@
-//! A topic's side of tiering. Each message of its archive is a block.
+//! Lets a topic move the oldest messages of its archive to a bucket, to free local disk.
 //!
-//! A message goes only after its round, so only replays and lagging subscribers need the bucket.
+//! The leader uploads consecutive messages as one *object*, and proposes `Tier` (`base/tier`). Each
+//! replica then drops them from its log. Each message is one block of the object. A message moves
+//! only after its delivery round, so only replays and lagging subscribers read the bucket.
 
 use raft_types::Millis;
 
@@ -29,7 +31,8 @@ impl Topic {
         }
     }
 
-    /// Drops objects by the log's rules for messages, and hides the expired part of the next one.
+    /// Drops the objects that neither the archive nor a subscriber needs. It also hides the expired
+    /// messages of the oldest remaining object.
     pub(super) fn expire_objects(&mut self, now: Millis) {
         if self.objects.is_empty() {
             return;
@@ -44,17 +47,18 @@ impl Topic {
         self.objects.hide_before(self.objects.front().map_or(0, kept_since_ms));
     }
 
-    /// The object or message that expires next.
+    /// Returns the range of the object or message that expires next.
     pub(super) fn oldest(&self) -> Option<Extent> {
         self.objects.front().or(self.log.after(0).next().map(extent))
     }
 
-    /// The first sequence of the object in which a time falls. Only its index knows more.
+    /// Returns the first sequence of the object that covers `time`. The exact sequence is only in
+    /// the object's index, in the bucket.
     pub(super) fn tiered_since(&self, time: Millis) -> Option<u64> {
         Some(self.objects.find(0, time.0).next()?.extent.first)
     }
 
-    /// The number of messages after a sequence, including the hidden ones of the oldest object.
+    /// Counts the messages after a sequence, including the hidden ones of the oldest object.
     pub(super) fn count_after(&self, sequence: u64) -> u64 {
         let objects = self.objects.find(sequence + 1, 0).map(|object| object.extent);
         let counts = objects.map(|object| object.end - object.first.max(sequence + 1));

@@ -1,4 +1,8 @@
-//! Read-only queries on a topic, for delivery.
+//! Read-only queries on a topic, with which its leader delivers messages.
+//!
+//! The leader asks for the subscriptions, their positions, and the messages after a position. A
+//! state machine does no I/O. So a query returns [`PendingTopicMessages`], which the caller
+//! completes from files or from a bucket.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -14,37 +18,37 @@ use crate::command::topic::Subscription;
 use crate::tier::{Limits, RemoteRead};
 use crate::{FromFiles, ParkedMessages};
 
-/// A topic whose archive has more messages stays open: to load them would keep the next call
-/// waiting.
+/// A topic that archives more messages stays open, because reloading them would delay the next
+/// call.
 const PARKED_MAX: usize = 10_000;
 
 /// A message of a topic's log.
 #[derive(Clone, Debug)]
 pub struct LogMessage {
-    /// Its sequence, which rises with each message.
+    /// The message's position in the topic, which rises with each message.
     pub sequence: u64,
-    /// Its id, 16 bytes.
+    /// The message id, of 16 bytes.
     pub id: Bytes,
-    /// When it was published.
+    /// When the message was published.
     pub published: Millis,
-    /// The message, UTF-8.
+    /// The message text, in UTF-8.
     pub body: Bytes,
     /// An encoded [`MessageFields`](crate::command::topic::MessageFields).
     pub fields: Bytes,
-    /// Message group, or empty.
+    /// The message group, or an empty string for none.
     pub group: String,
-    /// Deduplication id, or empty.
+    /// The deduplication id, or an empty string for none.
     pub deduplication_id: String,
-    /// Whether it is a placeholder. A reader must advance past it, and deliver nothing.
+    /// Whether this is a placeholder for a lost payload. A reader must skip it and deliver nothing.
     pub is_lost: bool,
 }
 
-/// Messages of the log, some of which may be in files, or messages of one object.
+/// Messages that may still have to be read: from local files, or from one object in a bucket.
 #[derive(Clone)]
 pub struct Undelivered(Vec<(u64, Payload)>, Option<Box<RemoteRead>>);
 
 impl Undelivered {
-    /// Whether there are none.
+    /// Returns whether the query found no message.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty() && self.1.is_none()
     }
@@ -97,28 +101,28 @@ fn message(sequence: u64, packed: &Packed) -> LogMessage {
 }
 
 impl Topic {
-    /// The version of the catalog's record that the settings are from.
+    /// Returns the version of the catalog record that the settings came from.
     pub fn config_version(&self) -> u64 {
         self.settings.version
     }
 
-    /// Whether a call with this idempotency key was answered a while ago.
+    /// Returns whether a reply is cached for this invocation id.
     pub(super) fn knows_invocation(&self, invocation: &[u8]) -> bool {
         let key = idempotency::key(invocation);
         key.is_some_and(|key| self.invocations.get(&key).is_some())
     }
 
-    /// Whether any subscriber lacks a message.
+    /// Returns whether there are new messages, or subscribers that are behind.
     pub(crate) fn has_undelivered(&self) -> bool {
         self.progress.done() < self.log.last() || !self.progress.behind().is_empty()
     }
 
-    /// Whether there are messages for which no round has ended.
+    /// Returns whether there are messages that no round of deliveries has covered.
     pub fn has_new(&self) -> bool {
         self.progress.done() < self.log.last()
     }
 
-    /// Whether messages are older than the archive keeps them. The next command drops them.
+    /// Returns whether delivered messages have outlived the archive. The next command drops them.
     pub fn has_expired(&self, now: Millis) -> bool {
         let archive = Millis(self.settings.archive_ms);
         let oldest = self.oldest().filter(|_| !self.has_undelivered());
@@ -126,7 +130,7 @@ impl Topic {
             .is_some_and(|oldest| Millis(oldest.newest_ms).after(archive) <= self.clock.clamp(now))
     }
 
-    /// The messages that the archive keeps, if there is nothing else to do.
+    /// Summarises the archive for parking. Returns `None` if the topic has work or is too large.
     pub(super) fn archived_messages(&self, now: Millis) -> Option<ParkedMessages> {
         if self.has_undelivered() || self.has_expired(now) || self.log.len() > PARKED_MAX {
             return None;
@@ -145,25 +149,24 @@ impl Topic {
         })
     }
 
-    /// The number of the next round of deliveries: see
+    /// Returns the number of the next round of deliveries: see
     /// [`Advance`](crate::command::topic::Advance).
     pub fn round(&self) -> u64 {
         self.progress.rounds
     }
 
-    /// The sequence up to which all subscribers that are not behind are done.
+    /// Returns the last delivered sequence of all subscribers that are not behind.
     pub fn done(&self) -> u64 {
         self.progress.done()
     }
 
-    /// The numbers of the subscriptions that are behind, and the sequence up to which each has what
-    /// it is to get.
+    /// Maps the number of each lagging subscription to its last delivered sequence.
     pub fn behind(&self) -> &BTreeMap<u64, u64> {
         self.progress.behind()
     }
 
-    /// The messages after a sequence: at most `max`, and no more after those that reach
-    /// `bytes_max`.
+    /// Returns the messages after a sequence. It stops at `max` messages, or once `bytes_max` is
+    /// reached.
     pub fn messages_after(&self, sequence: u64, max: usize, bytes_max: usize) -> Undelivered {
         self.messages_since(sequence, Millis(0), max, bytes_max)
     }
@@ -197,28 +200,29 @@ impl Topic {
         Undelivered(messages.collect(), None)
     }
 
-    /// The time before which a subscription gets no messages, whatever its position is.
+    /// Returns the time before which a subscription gets no messages, whatever its position is.
     pub fn start_of(&self, subscription: u64) -> Millis {
         Millis(self.subscriptions.get(subscription).map_or(0, |found| found.from_ms))
     }
 
-    /// The last sequence that was used or skipped.
+    /// Returns the last sequence that was used or skipped.
     pub fn last_sequence(&self) -> u64 {
         self.log.last()
     }
 
-    /// The number of messages that still have to be filtered and delivered for a subscription.
+    /// Counts the messages that still have to be filtered and delivered for a subscription.
     pub fn backlog_of(&self, subscription: &Subscription) -> u64 {
         let done = self.behind().get(&subscription.number).copied().unwrap_or(self.done());
         self.count_after(done.max(subscription.after))
     }
 
-    /// Rises whenever a subscription comes, goes or changes. It begins anew with each replica.
+    /// Returns a counter that rises with each change of a subscription. It is local to this
+    /// replica.
     pub fn subscriptions_version(&self) -> u64 {
         self.subscriptions.version
     }
 
-    /// All subscriptions, in the order of their numbers.
+    /// Returns all subscriptions, in the order of their numbers.
     pub fn subscriptions(&self) -> impl Iterator<Item = &Arc<Subscription>> {
         self.subscriptions.iter()
     }

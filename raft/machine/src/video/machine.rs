@@ -1,4 +1,8 @@
-//! Applies batches to a video stream, and converts its state to rows and back.
+//! Connects a video stream to the engine, by implementing `StateMachine`.
+//!
+//! The engine applies batches, takes checkpoints and evicts blocks through this trait. Most of the
+//! file converts the stream's tables to rows (keys and values) and back. Loading checks that every
+//! page of the index still has its block.
 
 use std::collections::BTreeSet;
 
@@ -21,7 +25,7 @@ use crate::{
     Skip, StateMachine, Stored, Wake, WindowStats, tables,
 };
 
-/// The estimated memory of a row, a summary or a receipt.
+/// The estimated memory of an index entry, a page summary or a receipt.
 const ENTRY_BYTES: usize = 250;
 /// The estimated memory of a notification.
 const NOTIFICATION_BYTES: usize = 2_000;
@@ -194,7 +198,7 @@ impl StateMachine for Video {
         rows
     }
 
-    /// Counts pages, because they expire as a whole.
+    /// Summarises the stream for parking. It counts pages, because a page expires as a whole.
     fn parked_messages(&self, now: Millis) -> Option<ParkedMessages> {
         let (count, retention_ms) = (self.all_pages().count(), self.meta.settings.retention_ms);
         let has_work = self.notifications.first().is_some() || self.has_expired(now);

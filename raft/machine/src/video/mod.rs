@@ -1,7 +1,8 @@
-//! A video stream: fragments of opaque bytes, and their index. It knows nothing of Matroska.
+//! The state machine of a Kinesis video stream: fragments of opaque bytes, and their index.
 //!
-//! Each part of a fragment is one block. The writer remembers these blocks, and lists them when it
-//! closes the fragment. So an open fragment has no state here, and a lost writer delays nobody.
+//! A *fragment* is a short piece of video, which arrives in parts. The machine does not parse it. A
+//! writer reserves a number, appends each part as one block, and then *closes* the fragment with
+//! the list of its blocks. So an open fragment has no state here, and a lost writer delays nobody.
 //! Its blocks expire with their neighbours.
 //!
 //! Invariants:
@@ -31,41 +32,41 @@ use resends::Receipt;
 
 /// A fragment continues its predecessor if it starts this close to that one's end.
 const JITTER_MS_MAX: u64 = 500;
-/// The same for a fragment without a leading key frame, which may have been cut between B-frames.
+/// The tolerance for a fragment without a leading key frame, which may start between B-frames.
 const REORDERING_MS_MAX: u64 = 2_000;
-/// The most notifications that wait. The oldest is dropped, so that a topic cannot stop a camera.
+/// The limit on waiting notifications. The oldest is dropped, so that a topic cannot stop a camera.
 const NOTIFICATIONS_MAX: usize = 1_000;
 
-/// The state of a video stream.
+/// The replicated state of a video stream.
 #[derive(Default)]
 pub struct Video {
     meta: Meta,
-    /// Parts and sealed pages.
+    /// The local blocks: parts of fragments, and sealed pages of the index.
     blocks: Blocks,
-    /// The blocks before these.
+    /// The older blocks, which have moved to a bucket (`tier.rs`).
     objects: Objects,
     pages: Outbox<Page, { tables::PAGES }>,
-    /// The rows of the open page.
+    /// The index entries of the open page.
     open: Outbox<Fragment, { tables::FRAGMENTS }>,
     receipts: Outbox<Receipt, { tables::RECEIPTS }>,
     notifications: Outbox<Notification>,
 }
 
-/// Settings and counters.
+/// The stream's settings and counters, which are saved as the meta row.
 #[derive(Clone, PartialEq, prost::Message)]
 struct Meta {
     #[prost(uint64, tag = "1")]
     now_ms: u64,
-    /// A new stream has the first level.
+    /// The feature level. A new stream starts at the first level.
     #[prost(uint32, tag = "2", default = "1")]
     level: u32,
-    /// Its `kept_since_ms` only rises.
+    /// The settings. Their expiry cutoff, `kept_since_ms`, only rises.
     #[prost(message, required, tag = "3")]
     settings: Configure,
     /// The last reserved number.
     #[prost(uint64, tag = "4")]
     reserved: u64,
-    /// Reservations up to this number are void.
+    /// Fragments with reservations up to this number can no longer be closed.
     #[prost(uint64, tag = "5")]
     void: u64,
     /// The newest fragment, even if it has expired.
@@ -74,29 +75,29 @@ struct Meta {
     /// The open page's summary, once it has a part.
     #[prost(message, optional, tag = "7")]
     page: Option<Page>,
-    /// The bytes of all parts.
+    /// The total size of all stored parts.
     #[prost(uint64, tag = "8")]
     bytes: u64,
-    /// The bytes of the open page's rows.
+    /// The size of the open page's index entries.
     #[prost(uint64, tag = "9")]
     open_bytes: u64,
-    /// The counters of the five tables. Set only in the row.
+    /// The counters of the five tables. They are set only in the saved row.
     #[prost(uint64, repeated, tag = "10")]
     counts: Vec<u64>,
 }
 
 impl Video {
-    /// The version of its settings; 0 before the first.
+    /// Returns the version of the current settings, or 0 before the first `Configure`.
     pub fn config_version(&self) -> u64 {
         self.meta.settings.version
     }
 
-    /// The notifications that wait, by rising number.
+    /// Returns the notifications that wait to be published, by rising number.
     pub fn notifications(&self) -> impl Iterator<Item = (u64, &Notification)> {
         self.notifications.iter()
     }
 
-    /// The newest fragment, even if it has expired.
+    /// Returns the newest fragment, even if it has expired.
     pub fn last(&self) -> Option<&Fragment> {
         self.meta.last.as_ref()
     }
@@ -131,7 +132,8 @@ impl Video {
         Reply::of(reply)
     }
 
-    /// The first number follows from the time, so it exceeds those of a deleted namesake.
+    /// Reserves a fragment number. The first one is derived from the time, so it exceeds those of a
+    /// deleted stream with the same name.
     fn reserve(&mut self) -> u64 {
         if self.meta.reserved == 0 {
             self.meta.reserved = self.meta.now_ms.min(1 << 48) * 1_000;
@@ -140,7 +142,8 @@ impl Video {
         self.meta.reserved
     }
 
-    /// Returns `None` if the fragment's reservation or its first parts have expired.
+    /// Makes a fragment visible, unless it is a retry or a resend. Returns `None` if its
+    /// reservation or its first parts have expired.
     fn close(&mut self, close: Close) -> Option<Receipt> {
         let row = &close.fragment;
         if let Some(first) = self.receipt(row.reserved) {
@@ -187,7 +190,7 @@ impl Video {
     }
 }
 
-/// Sets the fields that follow from the previous row.
+/// Derives a fragment's position and timeline from the previous fragment.
 fn place_after(row: &mut Fragment, last: &Fragment) {
     let end = |start_ms: u64| start_ms.saturating_add(last.duration_ms);
     let tolerance_ms = if row.is_independent() { JITTER_MS_MAX } else { REORDERING_MS_MAX };

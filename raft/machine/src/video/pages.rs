@@ -1,7 +1,9 @@
-//! The pages of the index, which are also the unit of expiry.
+//! Divides a video stream's index into pages, so that a long stream needs little memory.
 //!
-//! A full page is sealed into a block, behind the parts that arrived while it was open. It holds
-//! the headers of its rows. An expired fragment is hidden at once, and dropped with its page.
+//! The index has one *row* for each fragment. Only the open page's rows are in memory. A full page
+//! is sealed into a block, after the parts that arrived while it was open, and leaves only a
+//! summary. Pages are also the unit of expiry: an expired fragment is hidden at once, and dropped
+//! with its page.
 
 use bytes::Bytes;
 use prost::Message as _;
@@ -15,27 +17,28 @@ use crate::command::video::{Fragment, Select};
 const ROWS_MAX: usize = 256;
 /// A page is also full at this size, which only large headers reach.
 const PAGE_BYTES_MAX: u64 = 512 << 10;
-/// A page spans at most one such share of the retention. So expired data takes little space.
+/// A page spans at most this fraction of the retention or size limit, so that expired data takes
+/// little space.
 const SHARES: u64 = 16;
 /// The most pages that one batch drops.
 const EXPIRED_MAX: usize = 16;
 
-/// The summary of a page.
+/// The summary of a page, which stays in memory.
 #[derive(Clone, PartialEq, prost::Message)]
 pub(super) struct Page {
-    /// Includes all its rows. Absent if it has none.
+    /// The smallest selection that includes all rows of the page. It is absent if there are none.
     #[prost(message, optional, tag = "1")]
     pub(super) bounds: Option<Select>,
-    /// Its block, once it is sealed.
+    /// The block that holds the rows, once the page is sealed.
     #[prost(uint64, optional, tag = "2")]
     pub(super) block: Option<u64>,
-    /// When its first part arrived.
+    /// When the page's first part arrived.
     #[prost(uint64, tag = "3")]
     oldest_ms: u64,
-    /// When its last part arrived.
+    /// When the page's last part arrived.
     #[prost(uint64, tag = "4")]
     pub(super) newest_ms: u64,
-    /// The bytes of its parts.
+    /// The total size of the page's parts.
     #[prost(uint64, tag = "5")]
     bytes: u64,
 }
@@ -48,7 +51,7 @@ pub(super) struct Sealed {
 }
 
 impl Video {
-    /// Stores a part behind its fragment's reserved number, and returns its block.
+    /// Stores a part, prefixed with its fragment's reserved number, and returns its block.
     pub(super) fn push_part(&mut self, reserved: u64, data: &[u8]) -> u64 {
         if self.meta.page.as_ref().is_some_and(|page| self.is_full(page)) {
             self.seal();
@@ -61,7 +64,8 @@ impl Video {
         self.blocks.push(&[&reserved.to_le_bytes(), data])
     }
 
-    /// Adds a row to the page that has its last part.
+    /// Adds a fragment to the open page. Its header is stored only if it differs from the previous
+    /// one in the page.
     pub(super) fn push_row(&mut self, mut row: Fragment, header: &[u8]) {
         let previous = self.open.iter().rev().find_map(|(_, row)| row.header.as_deref());
         row.header = (previous != Some(header)).then(|| Bytes::copy_from_slice(header));
@@ -71,12 +75,12 @@ impl Video {
         self.open.push(row);
     }
 
-    /// The summaries of all pages, oldest first.
+    /// Returns the summaries of all pages, oldest first.
     pub(super) fn all_pages(&self) -> impl DoubleEndedIterator<Item = &Page> {
         self.pages.iter().map(|(_, page)| page).chain(&self.meta.page)
     }
 
-    /// The times of the pages to which the blocks from `first` to before `end` belong.
+    /// Returns the time range of the pages that the blocks `first..end` belong to.
     pub fn times_of_blocks(&self, first: u64, end: u64) -> Option<(Millis, Millis)> {
         let page_of = |number: u64| {
             self.all_pages().find(|page| page.block.is_none_or(|last| last >= number))
@@ -101,7 +105,7 @@ impl Video {
         self.meta.open_bytes = 0;
     }
 
-    /// Adopts newer settings. A longer retention revives nothing.
+    /// Adopts newer settings. A longer retention does not revive expired fragments.
     pub(super) fn configure(&mut self, mut settings: Configure) {
         if settings.version > self.meta.settings.version {
             let since_ms = settings.kept_since_ms.min(self.meta.now_ms);
@@ -110,7 +114,7 @@ impl Video {
         }
     }
 
-    /// Hides expired fragments for good, and drops expired pages.
+    /// Advances the expiry cutoff, and drops a bounded number of expired pages.
     pub(super) fn expire(&mut self) {
         let now = Millis(self.meta.now_ms);
         self.meta.settings.kept_since_ms = self.kept_since_ms(now);
@@ -129,7 +133,7 @@ impl Video {
         }
     }
 
-    /// Whether the next command would drop a page.
+    /// Returns whether the next command would drop a page.
     pub fn has_expired(&self, now: Millis) -> bool {
         self.all_pages().next().is_some_and(|oldest| {
             oldest.newest_ms < self.kept_since_ms(now)
@@ -137,7 +141,7 @@ impl Video {
         })
     }
 
-    /// The oldest visible server time. A stream without settings keeps everything.
+    /// Returns the oldest visible server time. A stream without settings keeps everything.
     pub(super) fn kept_since_ms(&self, now: Millis) -> u64 {
         let since_ms = match self.meta.settings.retention_ms {
             0 => 0,

@@ -1,4 +1,8 @@
-//! Queries. Each reads at most one block, so the caller lists a long range page by page.
+//! Answers queries on a video stream: lists fragments, and reads one part of a fragment.
+//!
+//! A state machine does no I/O. So a query only chooses a block, and the caller fetches it from
+//! memory, a file or a bucket. Each query reads at most one block, so the caller lists a long range
+//! page by page (`pages.rs`). Listings omit fragments with expired or lost parts.
 
 use std::io;
 use std::ops::Range;
@@ -21,7 +25,7 @@ enum Found {
     Part { block: Block, reserved: u64 },
 }
 
-/// What to take from a page.
+/// The filter to apply to a page's rows, once the page has been read.
 #[derive(Clone)]
 struct Listing {
     list: List,
@@ -33,7 +37,7 @@ struct Listing {
 }
 
 impl Video {
-    /// Answers a query. `None` for any other operation.
+    /// Answers a `List` or a `Read`. Returns `None` for other operations.
     pub fn query(
         &self,
         op: &VideoOp,
@@ -97,7 +101,7 @@ impl Listing {
     }
 }
 
-/// The ranges must be in rising order.
+/// Returns whether `number` lies in one of the ranges, which must be in ascending order.
 fn is_among(ranges: &[Range<u64>], number: u64) -> bool {
     let next = ranges.partition_point(|range| range.end <= number);
     ranges.get(next).is_some_and(|range| range.start <= number)

@@ -1,9 +1,12 @@
-//! Recognizes retried commands and resent fragments.
+//! Keeps a video fragment from being stored twice, when a command is retried or a producer resends.
 //!
-//! A producer whose connection breaks resends what it has not seen acknowledged. A node that dies
-//! cannot report the break, so every connection counts as broken until it has ended cleanly. Even
-//! then its last acknowledgements may be lost, so the same bytes at the same producer time are a
-//! resend. At another time they are a new fragment: people send one file again and again.
+//! Each closed fragment leaves a *receipt*. A retried command is recognised by its reserved number,
+//! and a resend by the digest of its bytes.
+//!
+//! A producer whose connection breaks resends its unacknowledged fragments. A node that dies cannot
+//! report the break, so every connection counts as broken until it has ended cleanly. Even then its
+//! last acknowledgements may be lost, so the same bytes at the same producer time are a resend. At
+//! another time they are a new fragment, because people upload one file repeatedly.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +17,7 @@ use crate::command::video::Close;
 
 /// The most receipts kept.
 const RECEIPTS_MAX: usize = 512;
-/// How long after its arrival a fragment is recognized.
+/// How long after a fragment's arrival its resend is recognised.
 const RESEND_MS_MAX: u64 = 3_600_000;
 /// The tolerated difference between two nodes' clocks.
 const SKEW_MS_MAX: u64 = 1_000;
@@ -34,13 +37,13 @@ pub(super) struct Receipt {
     connection: u64,
     #[prost(bytes = "vec", tag = "5")]
     digest: Vec<u8>,
-    /// For a resend: the connection that had sent it last.
+    /// The connection that last sent the fragment, if this was a resend.
     #[prost(uint64, optional, tag = "6")]
     pub(super) resumes: Option<u64>,
-    /// After a clean end: the last number reserved by then.
+    /// The last reserved number when the connection ended cleanly, if it has.
     #[prost(uint64, optional, tag = "7")]
     ended: Option<u64>,
-    /// The time of that end.
+    /// When the connection ended cleanly.
     #[prost(uint64, tag = "8")]
     ended_ms: u64,
     #[prost(uint64, tag = "9")]
@@ -48,8 +51,8 @@ pub(super) struct Receipt {
 }
 
 impl Receipt {
-    /// Whether its connection ended cleanly before another one arrived. The other's number is not
-    /// enough: a node that was cut off gets it late.
+    /// Returns whether this receipt's connection ended cleanly before `other`'s began. The times
+    /// are compared too, because a partitioned node gets its connection number late.
     fn ended_before(&self, other: &Close) -> bool {
         self.ended.is_some_and(|ended| ended < other.connection)
             && self.ended_ms.saturating_sub(SKEW_MS_MAX) <= other.connected_ms
@@ -57,12 +60,12 @@ impl Receipt {
 }
 
 impl Video {
-    /// The receipt of an earlier attempt.
+    /// Finds the receipt of an earlier attempt with this reserved number.
     pub(super) fn receipt(&self, reserved: u64) -> Option<&Receipt> {
         self.newest_receipts().find(|receipt| receipt.reserved == reserved)
     }
 
-    /// The receipt for a first attempt. It has a number only if the fragment is a resend.
+    /// Builds the receipt for a first attempt. It has a number only if the fragment is a resend.
     pub(super) fn new_receipt(&self, close: &Close) -> Receipt {
         let since_ms = self.meta.now_ms.saturating_sub(RESEND_MS_MAX);
         let earlier = self.newest_receipts().find(|earlier| {
@@ -96,7 +99,8 @@ impl Video {
         }
     }
 
-    /// Ends a connection, and the older ones whose work it has finished.
+    /// Records a connection's clean end. That also ends older connections whose fragments it
+    /// resent.
     pub(super) fn end(&mut self, connection: u64) {
         let mut connections = BTreeSet::from([connection]);
         for receipt in self.newest_receipts() {

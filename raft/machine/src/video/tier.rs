@@ -1,6 +1,8 @@
-//! A video stream's side of tiering. Extents count blocks, both parts and sealed pages.
+//! Lets a video stream move its oldest blocks to a bucket, to free local disk.
 //!
-//! A block is as old as its page. The pages' summaries stay in memory, and decide what expires.
+//! The leader uploads consecutive blocks as one *object*, and proposes `Tier` (`base/tier`). Each
+//! replica then drops those blocks. They may be parts of fragments or sealed pages of the index. A
+//! block is as old as its page. The pages' summaries stay in memory, and decide what expires.
 
 use std::ops::Range;
 
@@ -36,13 +38,13 @@ impl Video {
         self.blocks.drop_before(self.blocks.numbers().start + count);
     }
 
-    /// The numbers of all blocks, wherever they are.
+    /// Returns the numbers of all blocks, local or in a bucket.
     pub(super) fn block_numbers(&self) -> Range<u64> {
         let local = self.blocks.numbers();
         self.objects.front().map_or(local.start, |object| object.first)..local.end
     }
 
-    /// The block with a number, unless it has expired or is lost.
+    /// Finds a block, unless it has expired or is lost.
     pub(super) fn block(&self, number: u64) -> Option<Block> {
         let limits = Limits {
             from: Some(number).filter(|number| self.block_numbers().contains(number))?,

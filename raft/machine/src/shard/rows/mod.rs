@@ -1,4 +1,8 @@
-//! Converts a shard to rows and back, and rejects inconsistent rows.
+//! Converts a shard to rows (keys and values) and back, for checkpoints and snapshots.
+//!
+//! A sealed block has two rows: its payload and its summary. The open block has one row for each
+//! page. A checkpoint takes only the rows that changed, and a snapshot scans all rows in parts.
+//! Loading checks that the blocks are complete and in order, so that damage cannot hide records.
 
 use std::collections::BTreeMap;
 
@@ -31,10 +35,10 @@ use crate::shard::records;
 use crate::tables;
 use crate::tier::Objects;
 
-/// The version of the rows' format. Rises when older code could no longer read them.
+/// The version of the rows' format. It rises when older code could no longer read them.
 const FORMAT: u32 = 1;
 
-/// Settings and counters.
+/// The meta row, which holds the shard's settings and counters.
 #[derive(Clone, PartialEq, prost::Message)]
 pub(super) struct MetaRecord {
     #[prost(uint32, tag = "1")]
@@ -210,7 +214,7 @@ impl Shard {
 #[cfg(test)]
 mod tests;
 
-/// The blocks that have these payloads and summaries.
+/// Pairs each payload with its summary, and checks that they match.
 fn join(
     payloads: BTreeMap<u64, Payload>,
     mut summaries: BTreeMap<u64, Summary>,
@@ -223,7 +227,7 @@ fn join(
             Payload::InMemory(packed) => {
                 records::summarize(summary.first, &body(packed)) == Ok(summary)
             }
-            // Its file is read when its records are.
+            // Loading reads no payload file, so only the size can be checked.
             Payload::OnDisk(_) => payload.approximate_bytes() > records::encoded_bytes(&summary),
         };
         match is_sound && (1..=BLOCK_RECORDS).contains(&summary.count) {
@@ -271,7 +275,7 @@ fn damaged(what: &str) -> LoadError {
     LoadError::Damaged(format!("a shard: {what}"))
 }
 
-/// A state of another format is recognized by it.
+/// Decodes the meta row, and rejects an unknown format.
 fn decode_meta(value: Bytes) -> Result<MetaRecord, LoadError> {
     let meta =
         MetaRecord::decode(value).map_err(|error| LoadError::undecodable(tables::META, error))?;

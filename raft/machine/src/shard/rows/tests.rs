@@ -1,4 +1,7 @@
-//! Corrupt rows are rejected.
+//! Tests that a shard does not load from rows that are incomplete or contradict each other.
+//!
+//! Each test takes the rows of a small valid shard, and changes, adds or removes one. Loading must
+//! then fail, because readers would otherwise miss records or get wrong indexes.
 
 use bytes::Bytes;
 
@@ -8,7 +11,7 @@ use crate::shard::records::Summary;
 use crate::shard::tests::{put, shard};
 use crate::{LoadError, Machine, MachineKind};
 
-/// The rows of a shard with two sealed blocks and an open one of two pages.
+/// Returns the rows of a shard with two sealed blocks, and an open block of two pages.
 fn rows() -> Vec<(Bytes, Bytes)> {
     let mut shard = shard(1_000_000);
     for now in 1..=2 {
@@ -24,7 +27,7 @@ fn load(rows: Vec<(Bytes, Bytes)>) -> Result<(), LoadError> {
     Machine::load(MachineKind::Shard, rows).map(drop)
 }
 
-/// What becomes of the shard if one of its rows is another.
+/// Loads the shard after changing the row with this key.
 fn load_with<T: prost::Message + Default>(
     key: &Bytes,
     change: impl FnOnce(&mut T),
@@ -72,7 +75,7 @@ fn each_row_of_a_block_is_needed() {
     for (number, (key, _)) in rows().into_iter().enumerate() {
         let mut rows = rows();
         rows.remove(number);
-        // Nothing says how many records the open block has, but when the last one arrived.
+        // No row counts the open block's records. The last arrival time reveals a missing page.
         assert!(load(rows).is_err(), "without {key:?}");
     }
 }

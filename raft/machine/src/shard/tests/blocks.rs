@@ -1,4 +1,7 @@
-//! Memory and rows grow with blocks, not with records.
+//! Tests that a shard's memory and checkpoint rows grow with its blocks, not with its records.
+//!
+//! The tests put many small records or a few huge ones, and measure rows, deltas and memory. A
+//! helper plays the checkpoint's part, and writes payloads to a real file so that they are evicted.
 
 use std::sync::Arc;
 
@@ -39,7 +42,7 @@ fn memory_and_rows_do_not_grow_with_records() {
         put(&mut shard, 10 + round, &[100; 500]);
         if round % 20 == 19 {
             let delta = shard.take_delta();
-            // Two for each block, the open one's pages, and the meta row.
+            // A delta has two rows for each new block, the open block's pages, and the meta row.
             assert!(delta.puts.len() < 30, "{} rows", delta.puts.len());
             shard.release(store(&file, &delta), 1);
         }
@@ -68,7 +71,7 @@ fn an_open_block_that_has_not_changed_costs_nothing() {
     shard.take_delta();
     assert!(shard.take_delta().is_empty());
     put(&mut shard, 10, &[1_000]);
-    // One page, and the meta row with the time and the throughput.
+    // The delta has one page, and the meta row with the throughput.
     let delta = shard.take_delta();
     let bytes: usize = delta.puts.iter().map(Row::approximate_bytes).sum();
     assert!(delta.puts.len() == 2 && bytes < 40 << 10, "{bytes} bytes");

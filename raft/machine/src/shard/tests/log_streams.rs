@@ -1,3 +1,8 @@
+//! Tests which streams a log group's shard forgets when its table of streams is full.
+//!
+//! It may forget an idle stream. It must keep a stream that has no record yet, and the marker that
+//! hides a deleted stream's records. The test fills the table until only those remain.
+//!
 use super::*;
 use crate::command::log_streams::{LOG_STREAMS_MAX, ListStreams, PutEvents, StreamName};
 

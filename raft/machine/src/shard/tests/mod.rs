@@ -1,3 +1,9 @@
+//! Tests of the shard machine's basic contract, and the helpers that its other tests share.
+//!
+//! Records are read in order from any index or time, and a retried call puts nothing. A closed
+//! shard takes no more records. The tests apply commands directly, without Raft, at times that they
+//! choose.
+//!
 use super::*;
 use crate::command::shard::{
     CloseShard, Expire, Placed, PutRecords, ReadRecords, Recall, RecordEntry, Records,
@@ -12,7 +18,7 @@ mod recovery;
 mod retention;
 mod throughput;
 
-/// A shard that keeps records for so long.
+/// Creates a shard with this retention.
 pub(super) fn shard(retention_ms: u64) -> Machine {
     let mut shard = Machine::new(MachineKind::Shard);
     configure(&mut shard, 0, 1, retention_ms);
@@ -39,7 +45,7 @@ fn apply(shard: &mut Machine, now_ms: u64, invocation: &'static [u8], op: ShardO
     reply.and_then(|reply| reply.answer).unwrap()
 }
 
-/// Puts records of these sizes, all of one letter, and says where.
+/// Puts records of these sizes, and returns their positions.
 pub(super) fn put(shard: &mut Machine, now_ms: u64, sizes: &[usize]) -> Placed {
     match apply(shard, now_ms, b"", ShardOp::Put(records_of(sizes))) {
         ShardAnswer::Placed(placed) => placed,
@@ -61,7 +67,7 @@ fn read(shard: &Machine, now_ms: u64, question: ReadRecords) -> Records {
     found.read().unwrap()
 }
 
-/// The indexes of all records from one on.
+/// Returns the indexes of all readable records from `from` on.
 fn indexes(shard: &Machine, now_ms: u64, from: u64) -> Vec<u64> {
     let everything =
         ReadRecords { from, records_max: u32::MAX, bytes_max: u64::MAX, ..ReadRecords::default() };
@@ -78,7 +84,7 @@ fn encoded(rows: Vec<Row>) -> Vec<(Bytes, Bytes)> {
     rows.map(|row| (row.key, row.value.encode())).collect()
 }
 
-/// What a restart makes of it.
+/// Reloads the shard from its rows, as a restart would, and checks that the state is equal.
 fn reloaded(shard: &Machine) -> Machine {
     let loaded = Machine::load(MachineKind::Shard, encoded(shard.rows())).unwrap();
     assert_eq!(loaded.digest(), shard.digest());
@@ -102,7 +108,7 @@ fn records_are_read_in_their_order_from_any_place() {
     assert_eq!(read(&shard, 20, few_bytes).next, 3);
     let none = ReadRecords { bytes_max: 0, ..few_bytes };
     assert_eq!(read(&shard, 20, none).next, 2);
-    // The end, and behind it.
+    // A read at or beyond the end finds nothing, and keeps its position.
     for (from, next) in [(4, 4), (9, 9)] {
         let found = read(&shard, 20, ReadRecords { from, ..question });
         assert_eq!((found.records.len(), found.next, found.next_arrived_ms), (0, next, 0));
@@ -124,7 +130,7 @@ fn load_is_what_has_come_since_a_time() {
         (load.records, load.bytes)
     };
     assert_eq!(load(0), (4_126, 10 * 10 + 4_096 * 20 + 20 * 10));
-    // The first block has those of 100 ms and nearly all of 200 ms.
+    // The first block has the records of 100 ms and nearly all of 200 ms. Half of it counts.
     assert_eq!(load(150).0, 2_048 + 10 + 20);
     assert_eq!(load(300), (20, 200));
     assert_eq!(load(301), (0, 0));
@@ -154,7 +160,7 @@ fn a_repeated_call_puts_nothing_and_is_answered_as_before() {
     assert_eq!(recall(&mut shard, 20, &[2; 16]), ShardAnswer::Placed(Placed::default()));
     assert_eq!(span(&shard, 20).end, 2);
 
-    // A closed shard still knows what it has taken, and takes no more.
+    // A closed shard still answers retries, but takes no new records.
     let ShardAnswer::Span(last) = apply(&mut shard, 30, b"", ShardOp::Close(CloseShard {})) else {
         panic!("not closed");
     };

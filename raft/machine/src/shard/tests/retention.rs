@@ -1,4 +1,8 @@
-//! Records that are too old.
+//! Tests how a shard expires records (`shard/retention.rs`).
+//!
+//! An expired record must be hidden at once, and must not return when the retention grows. Its
+//! space is freed later, with its whole block. One `LARGE` record fills a block, which lets the
+//! tests choose the block boundaries.
 
 use super::*;
 use crate::ParkedMessages;
@@ -67,13 +71,13 @@ fn a_longer_retention_brings_nothing_back() {
     configure(&mut shard, 600, 3, 100_000);
     let mut shard = reloaded(&shard);
     assert_eq!(indexes(&shard, 600, 0), [1]);
-    // What would have been too old before the change stays.
+    // A record that had not expired at the change gets the longer retention.
     expire(&mut shard, 5_000);
     assert_eq!(indexes(&shard, 5_000, 0), [1]);
 }
 
-/// The records that a quiet shard keeps if it hears at 5,000 of a longer retention. That
-/// came at 1,200.
+/// Returns the records that an idle shard keeps. Its retention grew at 1,200 ms, but it learns of
+/// that only at 5,000 ms.
 fn kept_after_late_settings() -> Vec<u64> {
     let mut shard = Machine::new(MachineKind::Shard);
     let settings = |version, retention_ms, kept_since_ms| {

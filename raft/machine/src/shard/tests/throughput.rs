@@ -1,4 +1,7 @@
-//! What a shard takes in a second.
+//! Tests a shard's write limits for records and bytes per second (`shard/throughput.rs`).
+//!
+//! Each test sets a tiny limit, puts records at chosen times, and checks which ones are accepted. A
+//! record that exceeds the limit by itself must still get through, and uses up later seconds.
 
 use super::*;
 
@@ -34,7 +37,7 @@ fn records_beyond_the_limit_wait_for_the_next_second() {
 #[test]
 fn each_record_is_rejected_by_itself() {
     let mut shard = limited(0, 10);
-    // With its partition key, a record has one byte more.
+    // The partition key adds one byte to each record.
     assert_eq!(put(&mut shard, 5_000, &[5, 5, 3, 1]).numbers, [0, 2]);
     assert!(is_throttled(&shard, 5_000));
 }

@@ -1,4 +1,8 @@
-//! Converts a topic to rows and back.
+//! Converts a topic to rows (keys and values) and back, for checkpoints and snapshots.
+//!
+//! A checkpoint takes only the rows that changed since the previous one. A snapshot scans all rows,
+//! in parts. Loading checks that the log, the subscriptions and their positions agree, so that a
+//! damaged checkpoint is rejected.
 
 use bytes::Bytes;
 use prost::Message as _;
@@ -20,10 +24,10 @@ use crate::scan::ScanCursor;
 use crate::tables;
 use crate::tier::Objects;
 
-/// The version of the rows' format. Rises when older code could no longer read them.
+/// The version of the rows' format. It rises when older code could no longer read them.
 const FORMAT: u32 = 1;
 
-/// Settings and counters.
+/// The meta row, which holds the topic's settings and counters.
 #[derive(Clone, PartialEq, prost::Message)]
 pub(super) struct MetaRecord {
     #[prost(uint32, tag = "1")]
@@ -67,7 +71,7 @@ impl Topic {
         }
     }
 
-    /// The rows that are not keyed by an increasing number.
+    /// Returns the rows that a scan takes at once, before it reads the large tables in parts.
     fn named_rows(&self) -> Vec<Row> {
         let mut rows = vec![Row::encoded(single_key(tables::META), &self.meta())];
         self.inbox.rows(&mut rows);
@@ -189,8 +193,8 @@ impl Topic {
     }
 }
 
-/// It is the first of all rows, so that a state of another format is recognized before anything
-/// else is read.
+/// Decodes the meta row. It is the first row, so an unknown format is reported before any other row
+/// is read.
 fn decode_meta(value: Bytes) -> Result<MetaRecord, LoadError> {
     let meta =
         MetaRecord::decode(value).map_err(|error| LoadError::undecodable(tables::META, error))?;

@@ -1,4 +1,7 @@
-//! Corrupt rows are rejected.
+//! Tests that a topic does not load from rows that contradict each other.
+//!
+//! Each test takes the rows of a small valid topic, and changes, adds or removes one. Loading must
+//! then report damage, because a wrong counter or position could lose or repeat messages.
 
 use super::*;
 use crate::base::row::numbered_key;
@@ -6,7 +9,7 @@ use crate::command::topic::{Behind, Subscription};
 use crate::topic::tests::{behind, end_round, publish, subscribe};
 use crate::{Machine, MachineKind};
 
-/// The rows of a topic with two messages and two subscriptions, of which the second is behind.
+/// Returns the rows of a topic with two messages and two subscriptions. The second one is behind.
 fn rows() -> Vec<(Bytes, Bytes)> {
     let mut topic = Machine::new(MachineKind::Topic);
     subscribe(&mut topic, "a");
@@ -17,7 +20,7 @@ fn rows() -> Vec<(Bytes, Bytes)> {
     rows.map(|row| (row.key, row.value.encode())).collect()
 }
 
-/// What becomes of the topic if one of its rows is another.
+/// Loads the topic after changing the row with this key.
 fn load_with<T: prost::Message + Default>(
     key: &Bytes,
     change: impl FnOnce(&mut T),
