@@ -1,5 +1,7 @@
-//! What the steps of a write cost the engine: `cargo bench -p raft`. `deploy/docs/benchmarks.md`
-//! keeps the results.
+//! Measures each step of a write on its own, to show which one limits the engine's throughput.
+//!
+//! The steps are encoding a log entry, applying it to a queue or a shard, and syncing it to the
+//! write-ahead log. Run it with `cargo bench -p raft`. `deploy/docs/benchmarks.md` has the results.
 
 #![allow(clippy::unwrap_used)]
 
@@ -20,7 +22,7 @@ use raft::machine::{Machine, MachineKind};
 use raft::types::{GroupId, LogIndex};
 use raft::wal::{Wal, WalOptions};
 
-/// Messages of a batch: what a group gathers under load.
+/// The number of messages in a batch, as a Raft group gathers them under load.
 const MESSAGES: u64 = 16;
 const BODY: &[u8] = &[b'x'; 1_024];
 
@@ -85,7 +87,7 @@ fn putting(criterion: &mut Criterion) {
         RecordEntry { number: 0, partition_key: "key".to_owned(), data: Bytes::from_static(BODY) };
     let put = command(ShardOp::Put(PutRecords { entries: vec![entry] }));
     let mut puts = batch(vec![put.encode_to_vec().into(); MESSAGES as usize]);
-    // Blocks go as fast as they come.
+    // The short retention drops blocks as fast as they are written, so the state stays small.
     let settings = command(ShardOp::Configure(shard::Configure {
         version: 1,
         retention_ms: 1_000,

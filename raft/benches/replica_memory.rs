@@ -1,5 +1,7 @@
-//! What an open replica costs in memory: idle, and after it was used for as long as it takes until
-//! everything that openraft preallocates has been written once.
+//! Measures the resident memory of an open replica, which limits how many a node can keep open.
+//!
+//! openraft preallocates queues, and their pages become resident only with use. So the benchmark
+//! measures idle replicas first, and again after commands that leave nothing in the state.
 //!
 //!     cargo bench -p raft --bench replica_memory -- [REPLICAS] [COMMANDS OF EACH]
 
@@ -66,7 +68,7 @@ async fn main() {
     }
 }
 
-/// Has commands applied that leave nothing in the state.
+/// Proposes commands that leave nothing in the state.
 async fn work(group: &Arc<Group>, commands: u64) {
     let command = QueueCommand {
         invocation: Bytes::new(),
@@ -74,7 +76,7 @@ async fn work(group: &Arc<Group>, commands: u64) {
     };
     let command: Bytes = command.encode_to_vec().into();
     for _ in 0..commands {
-        // One after the other, so that each is a log entry of its own.
+        // Each command is awaited, so that it gets its own log entry.
         group.propose(command.clone()).await.expect("it is applied");
     }
 }

@@ -1,9 +1,12 @@
-//! What writing checkpoints costs in memory and time.
+//! Measures the time and memory that the checkpoint store needs for a large state.
+//!
+//! A checkpoint consists of *rows*, which are keys and values, and is written in *deltas* of
+//! changed rows. The phases append, overwrite, delete and load rows, as a long backlog would.
 //!
 //!     cargo bench -p raft --bench store_memory -- [rows] [bytes of a row] [KiB of a delta]
 //!
-//! Prints for each phase the rows written a second, the resident memory after it and its peak
-//! within it. The rows' bodies are shared, so that next to none of that is the deltas' own.
+//! Each phase prints its rows per second, and its final and peak resident memory. The rows share
+//! one buffer for their values, so the input takes almost none of that memory.
 
 use std::fs;
 use std::time::Instant;
@@ -14,12 +17,12 @@ use raft::machine::{Delta, Row, RowValue};
 use raft::store::{FileStore, FileStoreOptions, Store};
 use raft::types::GroupId;
 
-/// The allocator of the product: what is given back, and when, is its doing.
+/// The product's allocator, because it decides when freed memory returns to the system.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 const GROUP: GroupId = GroupId(1);
-/// The table of messages.
+/// The key prefix of the table of messages.
 const TABLE: u8 = 0x21;
 
 fn main() {
@@ -94,7 +97,7 @@ impl Bench {
         println!("{:14} {speed:>6.0} {}", "load", memory());
     }
 
-    /// Deltas of every `step`th of some rows.
+    /// Builds deltas that write every `step`th row of a range.
     fn puts(&self, from: u64, to: u64, step: usize) -> Vec<Delta> {
         let numbers: Vec<u64> = (from..to).step_by(step).collect();
         let delta = |numbers: &[u64]| Delta {
@@ -113,7 +116,7 @@ impl Bench {
         numbers.chunks(self.delta_rows as usize).map(delta).collect()
     }
 
-    /// A value that is another one for each number and round.
+    /// Builds a row whose value varies with its number and the round.
     fn row(&self, number: u64, round: usize) -> Row {
         let at = (number as usize * 7 + round * 1_001) % 65_536;
         Row {
@@ -129,7 +132,7 @@ fn key(number: u64) -> Bytes {
     key.into()
 }
 
-/// Bytes that do not compress.
+/// Generates bytes that do not compress.
 fn noise(bytes: usize) -> Bytes {
     let mut state = 0x9e37_79b9_7f4a_7c15_u64;
     let mut next = || {
@@ -141,7 +144,7 @@ fn noise(bytes: usize) -> Bytes {
     (0..bytes).map(|_| next()).collect()
 }
 
-/// "RSS peak", in MiB.
+/// Formats the current and the peak resident memory, in MiB.
 fn memory() -> String {
     let status = fs::read_to_string("/proc/self/status").expect("Linux");
     let mib = |name: &str| -> u64 {
@@ -153,7 +156,7 @@ fn memory() -> String {
     format!("{:>9} {:>9}", mib("VmRSS:"), mib("VmHWM:"))
 }
 
-/// Lets the peak begin anew.
+/// Resets the kernel's record of the peak resident memory.
 fn reset_peak() {
     fs::write("/proc/self/clear_refs", "5").expect("Linux");
 }

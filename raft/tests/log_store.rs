@@ -1,4 +1,8 @@
-//! openraft's own storage test suite against the write-ahead log, and a restart.
+//! Tests that `LogStore`, the adapter from openraft to our write-ahead log, keeps Raft's contract.
+//!
+//! The first test runs openraft's own storage suite. The others cover restarts, the size of reads
+//! for replication, and the *commit hint*. That is the saved commit index, which lets a restarted
+//! replica apply entries before it hears from a leader.
 
 use bytes::Bytes;
 use futures::StreamExt;
@@ -71,7 +75,7 @@ async fn everything_survives_a_restart() {
     store.truncate_after(Some(LogId::new_term_index(1, 14))).await.unwrap();
     append(&mut store, vec![entry(2, 15, 3)]).await;
     store.purge(LogId::new_term_index(1, 4)).await.unwrap();
-    // The hint rides with the batch after the append that came with it.
+    // The commit hint is written with a later batch, so one more append is needed.
     append(&mut store, vec![entry(2, 16, 3)]).await;
     wal.close().await.unwrap();
 
@@ -87,7 +91,7 @@ async fn everything_survives_a_restart() {
     assert_eq!(entries, expected);
 }
 
-/// A log with entries of term 1 up to index 4, closed with `hint` as its commit hint.
+/// Writes entries 0 to 4 of term 1 and the commit hint `hint`, and reopens the log.
 async fn hinted(dir: &tempfile::TempDir, hint: LogId) -> LogStore {
     let wal = open(dir);
     let mut store = log_store(&wal, 1);
@@ -100,8 +104,8 @@ async fn hinted(dir: &tempfile::TempDir, hint: LogId) -> LogStore {
 
 #[tokio::test]
 async fn a_hint_counts_only_if_the_log_has_the_entry_that_it_names() {
-    // The last two are invalid: the hint was durable before its entry, or
-    // before the truncation that made room for it. Then the log has another entry there.
+    // The last two hints are invalid. One became durable before its entry did. The other became
+    // durable before a truncation, so the log has another entry at its index.
     let (kept, ahead) = (LogId::new_term_index(1, 3), LogId::new_term_index(1, 9));
     let replaced = LogId::new_term_index(2, 3);
     for (hint, expected) in [(kept, Some(kept)), (ahead, None), (replaced, None)] {

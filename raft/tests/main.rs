@@ -1,5 +1,8 @@
-//! The integration tests of the engine. They are one program, because each program is linked on its
-//! own and Cargo runs them one after another.
+//! The engine's integration tests, which plain `cargo test` runs. `exhaustive.rs` has the slow
+//! ones.
+//!
+//! They are modules of one program, because Cargo links each test program separately and runs them
+//! one after another.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 

@@ -1,11 +1,13 @@
-//! Why leases are measured by a table of ours (`src/group/leader_lease.rs`): openraft takes a late
-//! answer to one request for an answer to later ones that ask for no more.
+//! Demonstrates why we measure the leader's lease ourselves (`src/group/leader_lease.rs`).
 //!
-//! A leader has two followers. The first answers an append at once; the second one's answer is held
-//! up. So the entry is committed, and the leader tells both in an empty append, which nobody
-//! answers. Then the late answer comes: openraft believes now that the second follower followed it
-//! when the empty append left, which it may never have seen. Should this test fail, openraft has
-//! changed, and the table may go.
+//! openraft counts a late reply to one request as a reply to later requests that add no entries. A
+//! lease based on that could last too long, and allow a stale read.
+//!
+//! A leader has two simulated followers. The first acknowledges an entry, and the second's reply is
+//! delayed. The entry commits, and the leader announces that in an empty append, which nobody
+//! answers. Then the late reply arrives. openraft now believes that the second follower
+//! acknowledged the empty append. If this test fails, openraft has changed, and our own table may
+//! be unnecessary.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -35,23 +37,24 @@ use crate::common::applied;
 
 use applied::Applied;
 
-/// A failed test ends instead of waiting forever.
+/// Makes a failing test end instead of waiting forever.
 const TIMEOUT: Duration = Duration::from_secs(30);
 
 const LEADER: NodeId = NodeId(1);
 const FOLLOWERS: [NodeId; 2] = [NodeId(2), NodeId(3)];
 
-/// Everything is answered at once.
+/// The phase in which the followers answer every request at once.
 const CALM: u64 = 0;
-/// From here on, a follower answers entries when the phase has its number, and nothing else.
+/// From this phase on, a follower answers entries only once the phase reaches its node id. It never
+/// answers an empty append.
 const HELD_UP: u64 = 1;
 
-/// The way to the followers, who do all that they are asked.
+/// A fake network whose followers accept every request. The test's phase decides when they reply.
 #[derive(Clone)]
 struct Network {
     target: NodeId,
     phase: watch::Receiver<u64>,
-    /// Appends since the phase of hold-ups began: to whom, and whether they had no entries.
+    /// The appends since the delays began: each one's target, and whether it was empty.
     sent: watch::Sender<Vec<(NodeId, bool)>>,
 }
 
@@ -143,10 +146,10 @@ async fn in_time<T>(future: impl Future<Output = T>) -> T {
     tokio::time::timeout(TIMEOUT, future).await.unwrap()
 }
 
-/// A leader that everybody follows.
+/// Starts a node, and waits until it leads and has applied its first entry.
 async fn leader(dir: &std::path::Path, network: Network) -> Raft<TypeConfig, Applied> {
     let config = openraft::Config {
-        // What is seen comes of replication alone.
+        // Without heartbeats, every acknowledgement comes from replication.
         enable_heartbeat: false,
         enable_elect: false,
         ..Default::default()
@@ -178,12 +181,12 @@ async fn openraft_counts_a_late_answer_for_what_was_never_answered() {
     let writing = raft.clone();
     let write = tokio::spawn(async move {
         let payload = Payload::new(Bytes::from_static(b"entry"), Level::FIRST);
-        // The machine of this test answers nobody.
+        // The test's state machine sends no replies, so the result is of no interest.
         let _ = writing.client_write(payload).await;
     });
     let both = |sent: &Vec<_>| FOLLOWERS.iter().all(|node| sent.contains(&(*node, false)));
     in_time(all_sent.wait_for(both)).await.unwrap();
-    // Nothing that is answered leaves from now on.
+    // No request that is sent from now on gets a reply.
     let after_entries = TokioInstant::now();
     phase.send_replace(FOLLOWERS[0].0);
     let told = |sent: &Vec<_>| sent.contains(&(FOLLOWERS[1], true));

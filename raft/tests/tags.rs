@@ -1,5 +1,8 @@
-//! Compares `tags.txt` with the tags in the sources, so that a changed or reused tag shows in a
-//! diff. `MILLRACE_REWRITE=1` writes the file.
+//! Guards the numbers that are stored on disk or sent between nodes against accidental change.
+//!
+//! A changed or reused protobuf tag, enum value or table id would misread existing data. This test
+//! scans the sources for these numbers, and compares them with `tags.txt`. So every change shows in
+//! a diff of that file. `MILLRACE_REWRITE=1` rewrites it.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -12,7 +15,7 @@ const SOURCES: [(&str, &str); 3] = [
     ("src/group/wire.rs", "group/wire"),
 ];
 
-/// For each tag: the path of its type, its number, and the field's name and encoding.
+/// One entry for each tag: the path of its type, its number, and the field's name and encoding.
 type Found = BTreeSet<(String, u32, String)>;
 
 fn rust_files(path: &Path, found: &mut Vec<PathBuf>) {
@@ -25,8 +28,8 @@ fn rust_files(path: &Path, found: &mut Vec<PathBuf>) {
     }
 }
 
-/// The path by which others name what a source file declares. `command/queue` and its neighbours
-/// re-export what their files have.
+/// Returns the module path for a source file. Files below `command/queue` and its siblings count as
+/// their parent module, which re-exports their types.
 fn module(path: &Path) -> String {
     let (path, depth) = match path.strip_prefix("machine") {
         Ok(inner) if inner.starts_with("command") => (inner.with_extension(""), 2),
@@ -37,7 +40,7 @@ fn module(path: &Path) -> String {
     parts.collect::<Vec<_>>().join("::")
 }
 
-/// The word after `keyword`, wherever that stands in the line's declaration.
+/// Returns the name that a line declares with one of the `keywords`.
 fn declared<'a>(line: &'a str, keywords: &[&str]) -> Option<&'a str> {
     let mut words = line.split(|c: char| !c.is_alphanumeric() && c != '_');
     let declaration = line.trim_start();
@@ -84,7 +87,7 @@ fn scan_rust(module: &str, source: &str, found: &mut Found) {
 }
 
 fn scan_proto(source: &str, found: &mut Found) {
-    // A oneof's fields are its message's.
+    // The fields of a oneof belong to the enclosing message.
     let mut open: Vec<String> = Vec::new();
     for line in source.lines() {
         let line = line.split("//").next().unwrap_or_default().trim();

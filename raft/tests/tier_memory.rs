@@ -1,4 +1,8 @@
-//! The memory of a full shard's year in a bucket: 33 TB, in objects of 64 MiB.
+//! Tests that a shard with a year of records in a bucket still needs little memory.
+//!
+//! A shard at its write limit produces 33 TB a year, in about 490,000 objects of 64 MiB. Each
+//! replica keeps a small entry for every object. The test checkpoints such a shard, and measures
+//! the peak memory of loading it.
 
 use std::path::Path;
 use std::process::Command;
@@ -17,13 +21,13 @@ const CHILD_DIRECTORY: &str = "MILLRACE_TEST_STORE_TIER";
 const OBJECT_MS: u64 = 64_000;
 const YEAR_OBJECTS: u64 = 365 * 86_400_000 / OBJECT_MS;
 
-/// The test binary starts itself, so that the peak is the load's.
+/// The load runs in a child process, so that building the shard does not count towards the peak.
 #[test]
 fn a_year_of_objects_loads_in_under_100_mib() {
     if let Ok(directory) = std::env::var(CHILD_DIRECTORY) {
         let store = store_in(Path::new(&directory));
         let load = |group| store.load_machine(GroupId(group), MachineKind::Shard).unwrap();
-        // A small shard pays the fixed costs.
+        // A small shard is loaded first, to exclude the fixed costs.
         load(1);
         let before = peak_kib();
         let (_, shard) = load(2).unwrap();
@@ -51,7 +55,8 @@ fn a_year_of_objects_loads_in_under_100_mib() {
     assert!(output.contains("1 passed"), "{child:?}");
 }
 
-/// An object's size does not affect its memory. So each has one record, sealed by a recovery.
+/// Builds a shard with this many objects. An object's size does not affect its memory, so each has
+/// one record. A recovery is the cheapest way to seal so small a block.
 fn shard_with(objects: u64) -> Machine {
     let mut shard = Machine::new(MachineKind::Shard);
     let apply = |shard: &mut Machine, after_ms: u64, command| {

@@ -1,4 +1,7 @@
-//! The least state machine that openraft accepts: it knows what it applied, and nothing else.
+//! The smallest state machine that openraft accepts, for tests of the log and of openraft itself.
+//!
+//! openraft needs a state machine even where a test cares only about the log. This one records the
+//! last applied log id and the membership, and ignores all commands. Its snapshots have no data.
 
 use std::io;
 use std::sync::Arc;
@@ -18,7 +21,7 @@ use raft::types::NodeId;
 type Meta = SnapshotMeta<CommittedLeaderId, NodeId, EmptyNode>;
 type Taken = Snapshot<CommittedLeaderId, NodeId, EmptyNode, ()>;
 
-/// The machine.
+/// A state machine that records only how far it has applied.
 #[derive(Clone, Default)]
 pub(crate) struct Applied {
     pub(crate) last: Arc<Mutex<Option<LogId>>>,

@@ -1,5 +1,8 @@
-//! A queue whose payloads leave memory for files answers what one answers that keeps all of them,
-//! also after it was loaded from its checkpoint, whatever goes when.
+//! Tests that moving message payloads from memory to files never changes a queue's behaviour.
+//!
+//! Two queues apply the same random commands. One keeps everything in memory. The other writes
+//! checkpoints, evicts payloads, installs snapshots and restarts, all at random moments. Their
+//! replies and digests must stay equal.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -17,7 +20,7 @@ use crate::machine_random::random::Random;
 use crate::machine_random::rows::{counted_bytes, told};
 
 const GROUP: GroupId = GroupId(7);
-/// So small that chunks and files come and go all the time.
+/// These limits are tiny, so that chunks and files are created and removed all the time.
 const OPTIONS: BlobOptions =
     BlobOptions { bytes_min: 600, chunk_span: 6, file_bytes: 3_000, front: 2 };
 
@@ -33,7 +36,7 @@ fn load(store: &BlobStore) -> Machine {
         .expect("what was written can be loaded")
 }
 
-/// Makes a machine's messages cold, by checkpoints and restarts.
+/// Checkpoints and restarts a queue at random, so that other tests cover evicted messages too.
 pub(crate) struct Checkpoints {
     store: BlobStore,
     random: Random,
@@ -68,7 +71,7 @@ impl Checkpoints {
     }
 }
 
-/// Gives the store a state in parts, in which some rows come twice and some only to go again.
+/// Stages a snapshot in parts and commits it. Some rows are sent twice, or deleted and sent again.
 fn put_together(store: &BlobStore, random: &mut Random, rows: Vec<Row>) -> Machine {
     let mut part = Delta { clear: true, ..Delta::default() };
     let mut again: Vec<Row> = Vec::new();
@@ -95,7 +98,7 @@ fn put_together(store: &BlobStore, random: &mut Random, rows: Vec<Row>) -> Machi
     machine.expect("it is a state")
 }
 
-/// Installs another replica's state.
+/// Installs another replica's state as a snapshot, either whole or in parts.
 fn install(store: &BlobStore, random: &mut Random, other: &Machine) -> Machine {
     let mut machine =
         Machine::load(MachineKind::Queue, encoded(other)).expect("its own rows can be loaded");
@@ -133,15 +136,14 @@ fn payloads_in_files_are_the_same_payloads() {
         let mut plain = Machine::new(MachineKind::Queue);
         let mut with_blobs = Machine::new(MachineKind::Queue);
         let mut begun = false;
-        // What was applied since the last checkpoint: a restart goes through it again, as through a
-        // log.
+        // The batches since the last checkpoint. A restart replays them, as it would the log.
         let mut log = Vec::new();
         for _ in 0..600 {
             let (_, batch) = history.next_batch();
             let replies = plain.apply(&batch);
             replies.iter().for_each(|reply| history.learn(reply));
             assert_eq!(told(with_blobs.apply(&batch)), told(replies), "seed {seed}");
-            // It is the same wherever the payloads are.
+            // The byte count must not depend on where the payloads are.
             assert_eq!(with_blobs.message_bytes(), counted_bytes(&with_blobs), "seed {seed}");
             assert_eq!(with_blobs.message_bytes(), plain.message_bytes(), "seed {seed}");
             log.push(batch);

@@ -1,4 +1,9 @@
-//! Random commands to a catalog.
+//! Generates random commands for the catalog, which records all resources and where they live.
+//!
+//! The commands create and change queues, run move tasks, and change nodes and placements. Names
+//! and ids come from small ranges, so that commands often collide or are rejected. Some are
+//! repeated, as an SDK's retry would be. `rows.rs`, `parts.rs` and `documents.rs` apply them and
+//! check the results.
 
 use std::collections::BTreeMap;
 
@@ -23,9 +28,9 @@ pub(crate) struct History {
     now: u64,
     last: Option<Bytes>,
     fresh: usize,
-    /// Whether the catalog gets transactions too.
+    /// Whether the history includes transactions.
     has_transactions: bool,
-    /// The next operations, last first.
+    /// Fixed operations that run before the random ones, in reverse order.
     opening: Vec<CatalogOp>,
 }
 
@@ -64,7 +69,7 @@ impl History {
         Batch { now_ms: self.now, seed: self.random.bits(), commands }
     }
 
-    /// How many commands of the last batch were new; those behind them repeat an earlier call.
+    /// Returns how many commands of the last batch were new. Any further command is a retry.
     pub(crate) fn fresh(&self) -> usize {
         self.fresh
     }
@@ -132,7 +137,7 @@ impl History {
         }
     }
 
-    /// There are so few users that a transaction often writes one twice.
+    /// Generates a transaction. There are so few users that it often writes one twice.
     fn transaction(&mut self) -> CatalogOp {
         let mut transaction = Transaction::default();
         for _ in 0..self.random.below(5) {
@@ -161,7 +166,7 @@ impl History {
         CatalogOp::Transaction(Box::new(transaction))
     }
 
-    /// What is about tasks that move messages: `drawn` says which.
+    /// Generates an operation on a move task. The random number `drawn` selects which.
     fn move_task_op(&mut self, drawn: u64, key: ResourceKey) -> CatalogOp {
         match drawn {
             14..17 => CatalogOp::StartMoveTask(StartMoveTask {
@@ -188,7 +193,7 @@ impl History {
         }
     }
 
-    /// What changes the nodes, and where groups live.
+    /// Generates an operation that changes the nodes, or the placement of groups.
     fn cluster_op(&mut self) -> CatalogOp {
         let node_id = self.random.below(7);
         match self.random.below(16) {
@@ -230,7 +235,7 @@ impl History {
         }
     }
 
-    /// One that often names no queue, or another account's.
+    /// Generates a redrive policy, which often names a missing queue or another account's.
     fn redrive_policy(&mut self) -> String {
         let (account, name) = (self.random.below(2), self.random.below(14));
         format!(

@@ -1,4 +1,8 @@
-//! What the catalog keeps of queues' documents, against naive readings of the same histories.
+//! Tests how the catalog maintains two JSON documents of a queue: its policy and redrive policy.
+//!
+//! The catalog edits the policy for `AddPermission` and `RemovePermission`, and finds the queues
+//! that use a given dead-letter queue. After each batch of random commands, the test works out both
+//! results naively and compares them.
 
 use std::collections::BTreeMap;
 
@@ -16,8 +20,8 @@ use crate::machine_random::{SEEDS, catalog_history};
 /// The labels of a queue's permissions, in the order in which they were granted.
 type Labels = BTreeMap<ResourceKey, Vec<String>>;
 
-/// Permissions are those that were granted and not taken back; sources of dead letters are the
-/// queues whose policy names the target.
+/// A policy has exactly the permissions that were granted and not removed. A queue's dead-letter
+/// sources are exactly the queues whose redrive policy names it.
 #[test]
 fn documents_say_what_was_done() {
     let (mut granted, mut sources) = (0, 0);
@@ -41,7 +45,7 @@ fn documents_say_what_was_done() {
     assert!(granted > 1_000 && sources > 1_000, "the histories are too tame");
 }
 
-/// What a command that was not rejected comes to.
+/// Updates the expected labels for a command, unless it was rejected.
 fn note(labels: &mut Labels, op: CatalogOp, reply: Reply) {
     let answer = reply.message::<CatalogReply>().and_then(|reply| reply.answer.as_ref());
     let answer = answer.unwrap_or_else(|| panic!("{op:?}: {reply:?}"));

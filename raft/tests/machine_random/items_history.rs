@@ -1,4 +1,8 @@
-//! Random commands to a group of items.
+//! Generates random commands for the items machine, a key-value store with versioned writes.
+//!
+//! There are only 30 keys, so writes often conflict. The generator learns versions from the
+//! replies, so that conditional writes can also succeed. `rows.rs` and `parts.rs` use these
+//! commands to check that checkpoints and snapshots lose nothing.
 
 use bytes::Bytes;
 use raft::command::Batch;
@@ -10,7 +14,7 @@ use raft::machine::Reply;
 
 use crate::machine_random::random::Random;
 
-/// What is sent to items, which goes by what they answered.
+/// A generator of batches, which adapts to the machine's replies.
 pub(crate) struct History {
     random: Random,
     now: u64,

@@ -1,5 +1,8 @@
-//! A state that is read in parts while it changes, with what is cut meanwhile, is the one of the
-//! last cut.
+//! Tests that a snapshot is consistent, although it is read in parts while the state changes.
+//!
+//! A sender scans a live machine a few rows at a time. It also sends the *deltas*, which hold the
+//! rows that changed meanwhile. The tests apply random commands between the parts. The receiver's
+//! assembled state must equal the sender's at the last delta.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +16,7 @@ use crate::machine_random::{
     SEEDS, catalog_history, items_history, queue_history, shard_history, topic_history,
 };
 
-/// The latest word on each key.
+/// Collects a snapshot. A row from a delta overrides the scanned row with the same key.
 #[derive(Default)]
 struct Receiver {
     rows: BTreeMap<Bytes, Bytes>,
@@ -39,7 +42,8 @@ impl Receiver {
     }
 }
 
-/// Reads states in parts of a machine that goes on; returns how many were complete.
+/// Takes 20 snapshots of a changing machine, and returns how many completed. A delta that clears
+/// the state, as after a purge, aborts a snapshot.
 fn read(
     kind: MachineKind,
     seed: u64,
@@ -153,7 +157,7 @@ fn parts_of_a_catalog_are_bounded_and_have_each_row_once() {
         let (mut parts, mut keys) = (machine.scan(), Vec::new());
         while !parts.is_done() {
             let rows = machine.next_rows(&mut parts, BYTES_MAX);
-            // The counters come on top of the first part, and the last row may reach beyond it.
+            // The meta row is extra in the first part, and a part's last row may exceed the limit.
             let between = rows.iter().skip(1).rev().skip(1);
             assert!(between.map(Row::approximate_bytes).sum::<usize>() < BYTES_MAX, "seed {seed}");
             keys.extend(rows.into_iter().map(|row| row.key));

@@ -1,6 +1,9 @@
-//! A small generator, so that a seed means the same history forever.
+//! The random number generator of the randomised state machine tests.
+//!
+//! A failing test names its seed. A library could change its algorithm in an update, and the seed
+//! would then give other commands. This small generator keeps every seed repeatable.
 
-/// splitmix64.
+/// A splitmix64 generator. The field is its state, which starts as the seed.
 pub(crate) struct Random(pub(crate) u64);
 
 impl Random {
@@ -12,12 +15,12 @@ impl Random {
         bits ^ (bits >> 31)
     }
 
-    /// A number below `end`.
+    /// Returns a number in `0..end`.
     pub(crate) fn below(&mut self, end: u64) -> u64 {
         self.bits() % end
     }
 
-    /// True in `percent` of the cases.
+    /// Returns true with a probability of `percent` in 100.
     pub(crate) fn chance(&mut self, percent: u64) -> bool {
         self.below(100) < percent
     }

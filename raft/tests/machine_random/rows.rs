@@ -1,5 +1,8 @@
-//! Machines are what their rows say: saved and loaded, or pieced together from deltas, they go on
-//! as if nothing had happened.
+//! Tests that a machine's rows hold its whole state, so that a restarted replica cannot diverge.
+//!
+//! A checkpoint saves *rows*, which are keys and values, as *deltas* of the changed ones. Each test
+//! applies random commands to several copies of a machine, and reloads one of them at random. All
+//! copies must give the same replies and digests, and the deltas must add up to the full rows.
 
 use std::collections::BTreeMap;
 
@@ -26,7 +29,7 @@ fn load(kind: MachineKind, rows: &Rows) -> Machine {
     Machine::load(kind, rows.clone()).expect("its own rows can be loaded")
 }
 
-/// Puts a delta on top of what is stored, and returns how many rows it touched.
+/// Applies a delta to the stored rows, and returns how many rows it touched.
 fn store(stored: &mut Rows, delta: Delta) -> usize {
     let size = delta.puts.len() + delta.deletes.len();
     if delta.clear {
@@ -41,18 +44,18 @@ fn store(stored: &mut Rows, delta: Delta) -> usize {
     size
 }
 
-/// The bytes of all messages, counted anew.
+/// Recounts the bytes of all messages from the rows, to check the machine's running total.
 pub(crate) fn counted_bytes(machine: &Machine) -> u64 {
     let messages = machine.rows().into_iter().map(|row| match row.value {
         RowValue::Message(message) => message.approximate_bytes(),
-        // A shard's open block.
+        // These rows are the pages of a shard's open block.
         RowValue::Encoded(value) if row.key[0] == 0x41 => value.len() as u64,
         RowValue::Encoded(_) => 0,
     });
     messages.sum()
 }
 
-/// Replies as they can be compared, with what they have in files.
+/// Completes replies from files, and formats them for comparison.
 pub(crate) fn told(replies: Vec<Reply>) -> Vec<String> {
     let whole = replies.into_iter().map(|reply| match reply {
         Reply::Pending(pending) => pending.read().expect("files can be read"),
@@ -61,8 +64,9 @@ pub(crate) fn told(replies: Vec<Reply>) -> Vec<String> {
     whole.map(|reply| format!("{reply:?}")).collect()
 }
 
-/// Runs one history through a machine that only applies, one that is saved and loaded now and then,
-/// and a store that lives on deltas, cut in portions, some of which it gets with the next one only.
+/// Runs one history through three machines. Two only apply it, which checks determinism. The third
+/// is checkpointed and reloaded at random. Its deltas are sometimes taken in portions, or
+/// postponed.
 fn run(seed: u64, kind: MachineKind, batches: impl IntoIterator<Item = Batch>) {
     let mut random = Random(!seed);
     let mut plain = Machine::new(kind);
@@ -78,7 +82,7 @@ fn run(seed: u64, kind: MachineKind, batches: impl IntoIterator<Item = Batch>) {
         for machine in [&plain, &restarted] {
             assert_eq!(machine.message_bytes(), counted_bytes(machine), "seed {seed}");
         }
-        // A portion of a cut, with more applied before the rest.
+        // Take a portion of a delta. More batches may be applied before the rest.
         let portion = random.chance(30).then(|| restarted.cut_some(random.below(6) as usize));
         if let Some(portion) = portion.flatten() {
             unwritten = std::mem::take(&mut unwritten).then(portion);
@@ -95,7 +99,7 @@ fn run(seed: u64, kind: MachineKind, batches: impl IntoIterator<Item = Batch>) {
             assert_eq!(again, 0, "seed {seed}: a delta without changes");
         }
         if random.chance(5) {
-            // A crash: what was applied since the last cut comes from a snapshot.
+            // After a crash, the replica restarts from a snapshot of another replica.
             (stored, unwritten) = (rows_of(&plain), Delta::default());
             restarted = load(kind, &stored);
         }
@@ -116,8 +120,7 @@ fn queues_are_what_their_rows_say() {
     }
 }
 
-/// More becomes too old at a time than a batch drops: which messages go does not depend on where
-/// the state came from.
+/// More messages expire at once than a batch drops. A reloaded machine must drop the same ones.
 #[test]
 fn queues_with_bursts_are_what_their_rows_say() {
     for seed in 100..102 {
@@ -148,7 +151,7 @@ fn catalogs_with_transactions_are_what_their_rows_say() {
         let mut guide = Machine::new(MachineKind::Catalog);
         let batches = (0..40).map(|_| history.next_batch());
         run(seed, MachineKind::Catalog, batches.inspect(|batch| drop(guide.apply(batch))));
-        // The totals are in no row: a loaded catalog counts them anew.
+        // No row stores the memory total, so a loaded catalog must recount it correctly.
         let of_records = |machine: &Machine| machine.memory_bytes() - machine.remembered().bytes;
         let loaded = load(MachineKind::Catalog, &rows_of(&guide));
         assert_eq!(of_records(&guide), of_records(&loaded), "seed {seed}");
@@ -210,7 +213,7 @@ fn a_delta_is_as_small_as_the_changes() {
     let (_, batch) = history.next_batch();
     machine.apply(&Batch { commands: batch.commands[..1].to_vec(), now_ms: 0, ..batch });
     let last = store(&mut stored, machine.take_delta());
-    // At most ten messages, the answer, and the meta row.
+    // One command changes at most ten messages, its cached reply, and the meta row.
     assert!(last <= 12, "{last} rows for one of {commands} commands");
 }
 

@@ -1,4 +1,8 @@
-//! Promises of SQS, checked on what goes in and comes out, without knowing how.
+//! Checks SQS's delivery guarantees on the queue machine, from its commands and replies alone.
+//!
+//! Simulated consumers receive messages, and fail at random before deleting them. No message may be
+//! lost or held by two consumers, and FIFO groups must keep their order. Unlike `model`, these
+//! tests share no logic with the machine, so they catch a mistake that both have.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -43,8 +47,8 @@ pub(crate) fn delete(machine: &mut Machine, now: u64, receipt: Receipt) {
     apply(machine, now, QueueOp::Delete(Delete { receipts: vec![receipt] }));
 }
 
-/// Consumers that die at random: each message is deleted once, none is lost, none comes after its
-/// deletion, and none is with two consumers at a time.
+/// Although consumers fail at random, each message is deleted in the end. None is delivered after
+/// its deletion, and none is held by two consumers at once.
 #[test]
 fn standard_queues_lose_nothing() {
     for seed in SEEDS {
@@ -79,8 +83,8 @@ fn standard_queues_lose_nothing() {
     }
 }
 
-/// The same on a FIFO queue: in each group the first deletions are in the order of sending, and no
-/// message is handed out while an earlier receive holds one before it.
+/// Each FIFO group's messages are deleted in send order. No message is delivered while an earlier
+/// receive holds a message before it in its group.
 #[test]
 fn fifo_groups_keep_their_order_and_lock() {
     for seed in SEEDS {
@@ -96,7 +100,7 @@ fn fifo_groups_keep_their_order_and_lock() {
             apply(&mut machine, 1, QueueOp::Send(Send { entries: vec![entry] }));
         }
         let mut done: BTreeMap<String, Vec<u64>> = BTreeMap::new();
-        // In each group: what is held and until when.
+        // For each group, the sequences that consumers hold, and their deadlines.
         let mut held: BTreeMap<String, BTreeMap<u64, u64>> = BTreeMap::new();
         let (mut now, mut before_others) = (1_000, 0);
         while done.values().map(Vec::len).sum::<usize>() < 300 {
@@ -136,7 +140,7 @@ fn fifo_groups_keep_their_order_and_lock() {
     }
 }
 
-/// Hides a message for longer.
+/// Extends a message's visibility timeout.
 fn extend(machine: &mut Machine, now: u64, receipt: Receipt) {
     let entry = VisibilityEntry { receipt: Some(receipt), visibility_ms: 3 * VISIBILITY_MS };
     let change = ChangeVisibility { entries: vec![entry] };

@@ -1,4 +1,8 @@
-//! Random commands to a shard.
+//! Generates random batches of commands for a shard, as input for the other tests here.
+//!
+//! Most commands put records, and some put enough to fill a block. Others change the retention or
+//! close the shard. Invocation ids repeat as in an SDK's retries, and the clock sometimes jumps so
+//! that records expire.
 
 use bytes::Bytes;
 use prost::Message;
@@ -10,14 +14,14 @@ use raft::feature_level::Level;
 
 use crate::machine_random::random::Random;
 
-/// What is sent to a shard.
+/// A generator of batches, which follow from the seed alone.
 pub(crate) struct History {
     random: Random,
     now: u64,
-    /// Invocations that were used.
+    /// The invocation ids used so far.
     calls: Vec<Bytes>,
     with_limits: bool,
-    /// In percent, how many calls have a record that nearly fills a block, or more.
+    /// The percentage of calls that have a large record, of up to 700 KiB.
     large: u64,
 }
 
@@ -32,12 +36,12 @@ impl History {
         }
     }
 
-    /// Now and then, the shard takes only so much in a second.
+    /// Makes some settings limit the shard's throughput.
     pub(crate) fn with_limits(self) -> History {
         History { with_limits: true, ..self }
     }
 
-    /// Some records are large.
+    /// Adds records that may fill a block by themselves.
     pub(crate) fn with_large_records(self) -> History {
         History { large: 15, ..self }
     }
@@ -61,7 +65,7 @@ impl History {
         }
     }
 
-    /// A new one, or one of a call that is repeated.
+    /// Picks a new invocation id, or an old one for a retry.
     fn invocation(&mut self) -> Bytes {
         if self.random.chance(20)
             && let Some(call) = self.random.pick(&self.calls)
@@ -96,7 +100,7 @@ impl History {
     }
 
     fn put(&mut self) -> PutRecords {
-        // Enough to fill blocks now and then.
+        // A few calls are large enough to fill a block.
         let count = match self.random.chance(5) {
             true => self.random.below(6_000),
             false => self.random.below(10),

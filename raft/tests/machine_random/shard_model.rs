@@ -1,5 +1,8 @@
-//! A shard written down as plainly as possible: a list of records, searched from the front for
-//! everything. What it answers must be what the machine answers, wherever that has its records.
+//! Tests the shard machine against a naive model, with random commands and reads.
+//!
+//! The real shard packs records into blocks, and evicts them to files. The model is one list of
+//! records, searched from the front. The test checkpoints and restarts the real shard at random.
+//! Both must give the same replies and records, wherever the blocks are.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -22,20 +25,20 @@ use crate::machine_random::random::Random;
 use crate::machine_random::shard_history::History;
 
 const GROUP: GroupId = GroupId(7);
-/// For how long an answer is remembered after the last attempt at its call, and how old it must be
-/// to be renewed by one.
+/// How long a reply stays cached after its call's last attempt. A retry renews the reply only if it
+/// is at least `RENEWED_AFTER_MS` old.
 const REMEMBERED_MS: u64 = 300_000;
 const RENEWED_AFTER_MS: u64 = 15_000;
 
-/// The shard.
+/// The naive shard.
 #[derive(Default)]
 struct Model {
     now: u64,
     settings: Configure,
     is_closed: bool,
-    /// All that were ever put, and whether they were too old once.
+    /// Every record ever put, and whether it has expired.
     records: Vec<(Record, bool)>,
-    /// By invocation, with the time from which they count.
+    /// The cached replies by invocation id, each with the time of its last renewal.
     answers: BTreeMap<Bytes, (Placed, u64)>,
 }
 
@@ -44,7 +47,7 @@ impl Model {
         self.now = self.now.max(batch.now_ms);
         let now = self.now;
         self.answers.retain(|_, (_, at)| *at + REMEMBERED_MS > now);
-        // Settings right after the level come before the expiry.
+        // Settings at the start of a batch, after `SetLevel`, apply before records expire.
         let first = ShardCommand::decode(batch.commands[1].clone()).expect("a command");
         if matches!(first.op, Some(ShardOp::Configure(_))) {
             self.apply(first);
@@ -66,7 +69,7 @@ impl Model {
         self.records = records;
     }
 
-    /// What a command is answered; nothing if that is of no interest.
+    /// Applies a command. Returns the expected reply, or `None` if the test does not compare it.
     fn apply(&mut self, command: ShardCommand) -> Option<ShardAnswer> {
         match command.op? {
             ShardOp::Put(put) => Some(self.put(command.invocation, put)),
@@ -156,7 +159,8 @@ impl Model {
         }
     }
 
-    /// Checks what the machine says of itself.
+    /// Checks the range of indexes that the machine reports. Its start may be early by under a
+    /// block.
     fn check_span(&self, span: &Span, now: u64) {
         let everything = ReadRecords { records_max: 1, ..ReadRecords::default() };
         let end = self.records.len() as u64;
@@ -175,14 +179,14 @@ impl Model {
     }
 }
 
-/// The machine with its checkpoints.
+/// The real shard, with its checkpoints.
 struct Replica {
     machine: Machine,
     rows: Arc<MemoryStore>,
     store: BlobStore,
-    /// What was applied since the last checkpoint.
+    /// The batches since the last checkpoint, which a restart replays.
     log: Vec<Batch>,
-    /// Blocks before this one were put into files.
+    /// The first block number that is not yet in a file.
     stored_end: u64,
 }
 

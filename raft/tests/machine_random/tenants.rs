@@ -1,6 +1,8 @@
-//! Promises of fair queues, checked on what goes in and comes out: a loud tenant keeps quiet ones
-//! waiting for a few of its messages only, however much it sends and however slow it is, and does
-//! not starve itself.
+//! Checks the guarantees of fair queues, from the queue machine's commands and replies alone.
+//!
+//! A *tenant* is a message group of a standard queue. The tests simulate a pool of consumers, and
+//! record which tenant each delivery serves. A noisy tenant may delay a quiet one by only a few
+//! deliveries, however much it sends. Equal tenants get equal shares, and no tenant starves.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -14,9 +16,9 @@ use crate::machine_random::rules::{apply, delete, new_queue};
 struct Shop {
     machine: Machine,
     now: u64,
-    /// What consumers work on, and when each is done.
+    /// The messages that consumers hold, each with the time at which its work ends.
     work: VecDeque<(u64, Receipt)>,
-    /// The tenants of all deliveries.
+    /// The tenant of each delivery so far.
     served: Vec<String>,
 }
 
@@ -32,7 +34,8 @@ impl Shop {
         apply(&mut self.machine, self.now, QueueOp::Send(send));
     }
 
-    /// Finishes the work that takes the longest already, and receives up to `max` messages more.
+    /// Finishes the earliest work if all consumers are busy, and then receives up to `max`
+    /// messages.
     fn step(&mut self, consumers: usize, max: u32, duration: impl Fn(&str) -> u64) {
         self.now += 10;
         if self.work.len() >= consumers {
@@ -51,13 +54,14 @@ impl Shop {
         self.work.make_contiguous().sort_by_key(|(done, _)| *done);
     }
 
-    /// How many deliveries were made until this tenant got its first one.
+    /// Returns the number of deliveries before this tenant's first.
     fn wait_of(&self, tenant: &str) -> Option<usize> {
         self.served.iter().position(|served| served == tenant)
     }
 }
 
-/// Eleven deliveries make a tenant noisy if nothing else does, and one receive may be under way.
+/// The deliveries that a quiet tenant may wait for each noisy one. Eleven make a tenant noisy, and
+/// one receive may be in progress.
 const WAIT_MAX: usize = 20;
 
 #[test]
@@ -95,7 +99,7 @@ fn tenants_with_as_much_to_do_share_alike() {
     for seed in SEEDS {
         let mut random = Random(seed);
         let mut shop = Shop::new();
-        // One after the other: without fairness the last one would wait for all others.
+        // The tenants send in turn, so without fairness the last would wait for all the others.
         for tenant in ["a", "b", "c", "d"] {
             shop.send(tenant, 500);
         }
@@ -115,7 +119,7 @@ fn tenants_with_as_much_to_do_share_alike() {
 #[test]
 fn nobody_starves() {
     let mut shop = Shop::new();
-    // Its consumers are gone, and everybody else is quiet and keeps the others busy.
+    // This tenant's consumers hang, so it is noisy. Quiet tenants keep the other consumers busy.
     shop.send("stuck", 10);
     for _ in 0..3 {
         shop.step(5, 1, |_| 43_000_000);

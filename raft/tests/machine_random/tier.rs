@@ -1,6 +1,9 @@
-//! A machine whose blocks go to a bucket must answer as its twin does, which keeps them in memory.
+//! Tests that tiering, which moves a machine's oldest blocks to a bucket, never changes a read.
 //!
-//! Uploads are committed late, twice or never. Garbage is deleted at once.
+//! Two copies of a shard, video stream or topic apply the same commands. One keeps everything in
+//! memory, and the other uploads to a fake bucket. Uploads are committed late, twice or never.
+//! Objects are deleted as soon as the machine calls them garbage. Both copies must return the same
+//! data, and the bucket must be empty once everything has expired.
 
 #![allow(clippy::unwrap_used)]
 
@@ -38,7 +41,7 @@ struct Twins {
     remote_reads: u64,
 }
 
-/// Runs a history for some seeds. In the end, everything must expire.
+/// Runs a history for three seeds, and then checks that expiry empties the bucket.
 fn for_seeds(kind: MachineKind, object_bytes: u64, history: impl Fn(u64, &mut Twins)) {
     let mut remote_reads = 0;
     for seed in [0, 2, 5] {
@@ -128,7 +131,7 @@ impl Twins {
         self.commands.truncate(3);
     }
 
-    /// Sometimes it also restarts, and compares the state with a snapshot.
+    /// Writes a checkpoint. Sometimes it also checks a snapshot, and restarts from the checkpoint.
     fn checkpoint(&mut self, is_first: bool) {
         let mut delta = self.tiered.take_delta();
         delta.clear |= is_first;
@@ -177,7 +180,8 @@ impl Twins {
         found.read().unwrap()
     }
 
-    /// A read from the bucket may be shorter, but not empty. Returns where to go on.
+    /// Compares one read of both shards, and returns where to resume. A read from the bucket may be
+    /// shorter, but not empty.
     fn compare_records(&mut self, from: u64, since_ms: u64) -> Option<u64> {
         let now = Millis(self.plain.now().0 + self.random.below(20_000));
         let mut question = ReadRecords {
@@ -259,7 +263,7 @@ fn video_is_listed_and_read_across_the_border() {
             let data = Bytes::from(format!("part {step}"));
             let block = twins.video(VideoOp::Append(Append { reserved, data })).block;
             parts.push(VideoOp::Read(ReadPart { reserved, block }));
-            // The producer stalls, so the first part may leave while its fragment is open.
+            // The producer stalls, so the first part may be uploaded while its fragment is open.
             for _ in 0..5 * u8::from(step % 100 == 99) {
                 twins.command(20_000, Bytes::new());
             }

@@ -1,4 +1,8 @@
-//! Random commands to a topic.
+//! Generates random batches of commands for a topic, as input for the other tests here.
+//!
+//! The commands publish, change subscriptions, and report delivery progress as a leader would. The
+//! generator learns subscription ids and sequences from the replies, so that many commands succeed.
+//! The clock sometimes jumps by days, so that messages and pending subscriptions expire.
 
 use bytes::Bytes;
 use prost::Message;
@@ -13,14 +17,14 @@ use raft::machine::Reply;
 
 use crate::machine_random::random::Random;
 
-/// What is sent to a topic, which goes by what it answered.
+/// A generator of batches, which adapts to the machine's replies.
 pub(crate) struct History {
     random: Random,
     now: u64,
     last: Option<Bytes>,
-    /// Ids of subscriptions that were made.
+    /// The ids of the subscriptions created so far.
     ids: Vec<Bytes>,
-    /// The greatest sequence that was answered.
+    /// The highest sequence in any reply.
     sequence: u64,
     rounds: u64,
 }
@@ -129,7 +133,7 @@ impl History {
         Publish { entries: entries.collect() }
     }
 
-    /// Rounds that are up to date, and others.
+    /// Generates the end of a delivery round. Some have an outdated round number.
     fn advance(&mut self) -> Advance {
         let advance = Advance {
             round: self.rounds,

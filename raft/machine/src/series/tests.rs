@@ -3,7 +3,7 @@
 //! The tests apply writes directly, without Raft, and check what queries return. After every write,
 //! the helper saves the changed rows and reloads the machine from them. So each test also proves
 //! that checkpoints lose nothing.
-//!
+
 use super::*;
 use crate::MachineKind;
 use crate::command::Batch;

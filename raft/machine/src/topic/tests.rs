@@ -3,7 +3,7 @@
 //! The tests apply commands directly, without Raft, and play the leader's part. `end_round` reports
 //! a round of deliveries, and `catch_up` reports the progress of a lagging subscriber. Some tests
 //! reload the topic from its rows, as a restart would. Other test modules share these helpers.
-//!
+
 use super::*;
 use crate::command::topic::{
     Accept, Advance, Behind, Confirm, List, Publish, PublishEntry, Replay, SetSubscription,

@@ -1,4 +1,8 @@
-//! Compares the machine with the model.
+//! Runs one random history through the queue machine and its naive model, and compares them.
+//!
+//! Every reply must be equal. Before each batch, the read-only queries must also match what the
+//! model predicts for several future times. The machine is checkpointed and restarted at random, so
+//! the comparison covers messages that were evicted to files.
 
 use raft::command::queue::{Outcome, Outcomes, QueueAnswer, QueueReply};
 use raft::machine::queue::EXPIRED_MAX;
@@ -30,14 +34,14 @@ pub(super) fn told(reply: &Reply) -> Told {
     }
 }
 
-/// What the machine says without a command must be what the model would do at that time.
+/// Checks the machine's read-only queries against the model, advanced to `now`.
 fn compare_views(seed: u64, machine: &Machine, model: &Model, now: u64) {
     let queue = machine.as_queue().expect("a queue");
     let mut then = model.clone();
-    // Readers go by the old delay.
+    // Queries ignore a change of the delay that is still in progress.
     then.redelay = None;
     then.advance(now);
-    // Readers are told what is there once all is worked off.
+    // Queries report the state after all due timers have ended.
     then.work_off(usize::MAX);
     let mut then = then.without_stale();
     let at = Millis(now);
@@ -45,7 +49,7 @@ fn compare_views(seed: u64, machine: &Machine, model: &Model, now: u64) {
     let stats = queue.stats(at, usize::MAX);
     assert_eq!(stats.expired as usize, held - then.items.len(), "seed {seed}");
     assert_eq!(queue.has_expired(at), held > then.items.len(), "seed {seed}");
-    // Of more than that, not all groups that it frees are known.
+    // Beyond this many expired messages, the machine only estimates which FIFO groups are open.
     let all_known = !queue.is_fifo() || held - then.items.len() <= 2 * EXPIRED_MAX;
     if all_known {
         assert_eq!(queue.visible_count(at), then.receivable(), "seed {seed}");
@@ -75,7 +79,7 @@ fn compare_views(seed: u64, machine: &Machine, model: &Model, now: u64) {
     assert!(more <= queue.visible_count(at), "seed {seed}: something changed earlier than said");
 }
 
-/// How often a batch left something to the next one.
+/// Counts the batches that reached rare states, so that a test can prove that it covered them.
 #[derive(Default, Debug)]
 pub(super) struct Left {
     pub(super) too_old: usize,
@@ -85,7 +89,7 @@ pub(super) struct Left {
     pub(super) thawed: usize,
 }
 
-/// Runs a history of so many batches through both.
+/// Applies `steps` batches to both the machine and the model.
 pub(super) fn compare(
     seed: u64,
     mut history: History,

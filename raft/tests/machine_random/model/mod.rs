@@ -1,5 +1,8 @@
-//! A queue partition written down as plainly as possible: one list, searched from the front for
-//! everything. What it answers must be what the machine answers.
+//! Tests the queue machine against a naive model, with random commands.
+//!
+//! The real machine has many indexes, evicts messages, and spreads large tasks over batches. The
+//! model is one list of messages, searched from the front for everything, so it is easy to verify
+//! by reading. Both must give the same replies and counts (`compare.rs`).
 
 use std::collections::BTreeMap;
 
@@ -23,21 +26,21 @@ struct Item {
     body: Bytes,
     group: String,
     sent: u64,
-    /// Ready from then on, if it is not overdue.
+    /// The end of the message's delay or visibility timeout.
     from: u64,
-    /// Delayed or in flight, until that has been worked off.
+    /// Whether the message is delayed or in flight. It stays set until a batch ends the timer.
     is_out: bool,
     received: bool,
     last_received: u64,
     count: u32,
-    /// Its visibility was changed since it was last received.
+    /// Whether the visibility was changed since the last receive.
     changed: bool,
-    /// FIFO: the last message that had been sent when this one came back,
-    /// and how many had come back by then; its own number if it never did.
+    /// The position in the rotation of FIFO groups. It starts as `(sequence, 0)`. A message that
+    /// becomes visible again gets the latest sequence, and the count of such returns.
     turn: (u64, u64),
 }
 
-/// What an answer is compared by: message ids are the machine's own choice.
+/// The comparable part of a reply. It omits message ids, which the machine chooses.
 #[derive(Clone, Debug, PartialEq)]
 enum Told {
     Sent(Vec<u64>),
@@ -59,23 +62,22 @@ struct Redelay {
 struct Model {
     now: u64,
     settings: Configure,
-    /// When they last decided what is too old.
+    /// When expiry last ran under the current settings.
     judged: u64,
-    /// What was sent until then was too old by earlier ones.
+    /// Messages sent by this time expired under an earlier retention.
     gone: Option<u64>,
-    /// Delayed messages that were sent before a sequence get another delay, a portion with each
-    /// batch: the timers from one to another.
+    /// A change of the delay that has not yet reached all delayed messages.
     redelay: Option<Redelay>,
     next: u64,
     purged: Option<u64>,
     items: Vec<Item>,
     seen: BTreeMap<(String, String), (u64, u64)>,
     calls: BTreeMap<Bytes, (u64, Told)>,
-    /// When each was made, and what it gave out: sequences and deliveries.
+    /// For each receive attempt id: its time, and the sequence and delivery number of each message.
     attempts: BTreeMap<String, (u64, Vec<(u64, u32)>)>,
-    /// The groups of all messages that were delivered and hidden.
+    /// The message group of every delivery that hid its message, for fairness.
     deliveries: Vec<String>,
-    /// How many messages have come back.
+    /// How often a received message has become visible again.
     returned: u64,
 }
 
@@ -100,7 +102,7 @@ impl Model {
         }
     }
 
-    /// A message that was received is visible again, and stands behind all others.
+    /// Moves a message that is visible again to the back of the FIFO rotation.
     fn came_back(&mut self, sequence: u64) {
         self.returned += 1;
         let turn = (self.next - 1, self.returned);
@@ -110,7 +112,7 @@ impl Model {
         }
     }
 
-    /// A message that is there for all who do something with it.
+    /// Returns a message, unless it has expired.
     fn item(&self, sequence: u64) -> Option<&Item> {
         let item = self.items.iter().find(|item| item.sequence == sequence);
         item.filter(|item| !self.is_stale(item))
@@ -128,7 +130,7 @@ fn a_queue_does_what_the_model_does() {
     assert!(left.thawed > 300, "{left:?}");
 }
 
-/// More becomes too old, or visible, at a time than a batch works off.
+/// Covers bursts, in which more messages expire or become visible than one batch can handle.
 #[test]
 fn a_queue_with_bursts_does_what_the_model_does() {
     let mut left = Left::default();

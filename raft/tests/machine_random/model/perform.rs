@@ -1,4 +1,7 @@
-//! What each command does.
+//! The naive queue model's version of each command, and of the cached replies for retries.
+//!
+//! The tests in `mod.rs` compare the real queue machine with this model. It restates SQS's rules
+//! for sends, deletes, visibility changes and purges on a plain list. Receives are in `receive.rs`.
 
 use bytes::Bytes;
 use raft::command::queue::{Outcome, QueueCommand, QueueOp, Receipt, SendEntry, VisibilityEntry};
@@ -25,7 +28,7 @@ impl Model {
             (None, _) => {}
         }
         let told = self.perform(op);
-        // A repeated delete is simply made again.
+        // These operations are idempotent, so their replies are not cached.
         let again = matches!(op, QueueOp::Delete(_) | QueueOp::Configure(_) | QueueOp::SetLevel(_));
         let nothing = matches!(&told, Told::Received(none) if none.is_empty());
         let rejected = matches!(&told, Told::Rejected(outcome) if *outcome != Outcome::Fenced);
@@ -35,7 +38,7 @@ impl Model {
         told
     }
 
-    /// A retry makes the answer last, unless it is quite new.
+    /// Extends the life of a cached reply after a retry, unless the reply is under 15 seconds old.
     fn renew(&mut self, invocation: &Bytes) {
         let now = self.now;
         if let Some((at, _)) = self.calls.get_mut(invocation)

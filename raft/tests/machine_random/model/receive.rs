@@ -1,4 +1,8 @@
-//! Which messages a receive gets.
+//! The naive queue model's version of a receive: which messages it gets, and in what order.
+//!
+//! The real machine keeps indexes for fair queues and FIFO groups. This file recomputes the order
+//! from the whole list for every receive, so a bug in an index shows as a difference. It also
+//! models the repeat of a receive under a `ReceiveRequestAttemptId`.
 
 use bytes::Bytes;
 use raft::command::queue::{Outcome, Receive};
@@ -36,8 +40,7 @@ impl Model {
         told
     }
 
-    /// What a receive takes from a standard queue, one after the other: see `queue/fair.rs` and
-    /// `queue/fair.rs`.
+    /// Chooses a standard queue's messages one at a time, by the rules in `queue/fair.rs`.
     fn fairest(&self, max: usize) -> Vec<u64> {
         let mut left: Vec<&Item> = self.items.iter().filter(|item| !item.is_out).collect();
         let held = self.items.iter().filter(|item| item.received && item.is_out);
@@ -66,7 +69,7 @@ impl Model {
         chosen
     }
 
-    /// A receive with an attempt id.
+    /// Applies a receive with an attempt id, which may repeat an earlier one.
     pub(super) fn attempt(&mut self, receive: &Receive) -> Told {
         let Some((_, first)) = self.attempts.get(&receive.attempt).cloned() else {
             if receive.again {
@@ -80,7 +83,7 @@ impl Model {
             }
             return Told::Received(told);
         };
-        // Nobody else can have got what is overdue.
+        // The attempt's overdue timers end now. No other consumer can have received those messages.
         for (sequence, _) in &first {
             let now = self.now;
             let mut items = self.items.iter_mut();
@@ -96,7 +99,8 @@ impl Model {
             let item = self.item(*sequence);
             item.is_some_and(|item| item.count == *count && !item.changed)
         };
-        // Still hidden, or what a receive would find, although not necessarily before other groups.
+        // The messages must still be hidden, or be first in their groups. Other groups do not
+        // matter.
         let held = first.iter().all(|(sequence, count)| self.holds(*sequence, *count));
         let in_place = |(sequence, _): &(u64, u32)| next.contains(sequence);
         let leads = |(sequence, _): &(u64, u32)| {
@@ -129,7 +133,7 @@ impl Model {
         Told::Received(told)
     }
 
-    /// Everything that a FIFO queue may hand out now, in order, if some messages do not count.
+    /// Returns all messages that a FIFO queue could deliver now, in order, except the ignored ones.
     fn order(&self, but: impl Fn(&Item) -> bool) -> Vec<u64> {
         let mut groups: Vec<Vec<&Item>> = Vec::new();
         for item in &self.items {
@@ -152,7 +156,7 @@ impl Model {
         item.is_some_and(|item| item.received && item.from > self.now && item.count == delivery)
     }
 
-    /// How many receives of one message would find one.
+    /// Counts the single-message receives that would succeed.
     pub(super) fn receivable(&self) -> u64 {
         if !self.settings.fifo {
             return self.items.iter().filter(|item| item.from <= self.now).count() as u64;

@@ -1,4 +1,8 @@
-//! What time brings: messages expire, and become visible again.
+//! The naive queue model's version of time: timers end, delays change, and messages expire.
+//!
+//! The real machine does only a bounded amount of this work in each batch, and the remainder
+//! affects its replies. So the model applies the same bounds, in the same order. `compare.rs` can
+//! then demand equal replies even while work is left over.
 
 use std::collections::BTreeSet;
 
@@ -8,8 +12,8 @@ use raft::machine::queue::{DUE_MAX, EXPIRED_MAX};
 use super::{Item, Model, Redelay};
 
 impl Model {
-    /// What a batch does before its commands. Settings that it begins with hold before older ones
-    /// end anything.
+    /// Does a batch's work before its commands. If the batch starts with newer settings, the old
+    /// retention drops nothing.
     pub(super) fn begin(&mut self, now: u64, commands: &[QueueCommand]) {
         let mut ops = commands.iter().map(|command| command.op.as_ref());
         let first = ops.find(|op| !matches!(op, Some(QueueOp::SetLevel(_)))).flatten();
@@ -26,7 +30,7 @@ impl Model {
         self.items = kept.unwrap_or_else(|| std::mem::take(&mut self.items));
     }
 
-    /// Ends delays and timeouts, the earliest first.
+    /// Ends up to `max` delays and timeouts, earliest first.
     pub(super) fn work_off(&mut self, max: usize) {
         let now = self.now;
         let due = self.items.iter_mut();
@@ -77,7 +81,7 @@ impl Model {
             .filter(|item| self.is_stale(item))
             .map(|item| (item.sent, item.sequence))
             .collect();
-        // A batch drops so many, the oldest first.
+        // A batch drops a bounded number, oldest first.
         expired.sort_unstable();
         expired.truncate(EXPIRED_MAX);
         let expired: BTreeSet<u64> = expired.into_iter().map(|(_, sequence)| sequence).collect();
@@ -87,13 +91,13 @@ impl Model {
         self.attempts.retain(|_, (at, _)| *at + 300_000 > now);
     }
 
-    /// Whether a message is too old and not dropped yet. Nobody gets at it, but it is in the way.
+    /// Returns whether a message has expired. Until it is dropped, it still blocks its FIFO group.
     pub(super) fn is_stale(&self, item: &Item) -> bool {
         item.sent + self.settings.retention_ms <= self.now
             || self.gone.is_some_and(|gone| item.sent <= gone)
     }
 
-    /// The same without what is too old.
+    /// Returns the model without its expired messages.
     pub(super) fn without_stale(mut self) -> Model {
         let items = std::mem::take(&mut self.items);
         self.items = items.into_iter().filter(|item| !self.is_stale(item)).collect();

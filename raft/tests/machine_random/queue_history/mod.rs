@@ -1,5 +1,8 @@
-//! Random commands to a queue partition, with receipts that were given out, retries, and times
-//! around the instants at which something happens.
+//! Generates random batches of commands for a queue partition, as input for the other tests here.
+//!
+//! Purely random commands would mostly be rejected. So the generator reuses receipts from earlier
+//! replies, retries recent calls, and moves the clock in steps that hit timeouts and retention. Odd
+//! seeds give a FIFO queue. `ops.rs` and `travel.rs` generate the single operations.
 
 use bytes::Bytes;
 use prost::Message;
@@ -14,7 +17,7 @@ use crate::machine_random::random::Random;
 mod ops;
 mod travel;
 
-/// Makes one batch after the other, and learns from the replies.
+/// A generator of batches, which adapts to the machine's replies.
 pub(crate) struct History {
     random: Random,
     now: u64,
@@ -24,12 +27,12 @@ pub(crate) struct History {
     version: u64,
     receipts: Vec<Receipt>,
     last: Vec<QueueCommand>,
-    /// Whether messages leave for other partitions, and come from them.
+    /// Whether messages also move to and from other partitions.
     travels: bool,
-    /// Whether now and then very many messages are sent.
+    /// Whether some sends have thousands of messages.
     bursts: bool,
     imported: u64,
-    /// Many messages have just been sent that are to get another delay.
+    /// Whether the next operation changes the delay of a burst that was just sent.
     redelays: bool,
 }
 
@@ -52,17 +55,17 @@ impl History {
         }
     }
 
-    /// One in which messages travel, too.
+    /// Creates a history in which messages also move between partitions.
     pub(crate) fn travelling(seed: u64) -> History {
         History { travels: true, ..History::new(seed) }
     }
 
-    /// The same with bursts of messages.
+    /// Adds bursts of messages to the history.
     pub(crate) fn with_bursts(self) -> History {
         History { bursts: true, ..self }
     }
 
-    /// The next commands and the batch that carries them.
+    /// Returns the next commands, and the batch that carries them.
     pub(crate) fn next_batch(&mut self) -> (Vec<QueueCommand>, Batch) {
         let step = *self.random.pick(&[0, 1, 500, 1_000, 5_000, 20_000]).expect("not empty");
         self.now = match self.random.below(60) {
@@ -96,7 +99,7 @@ impl History {
         (commands, Batch { now_ms: self.now, seed: self.random.bits(), commands: encoded })
     }
 
-    /// A fence of a send that was made, or of one that comes later, if it comes.
+    /// Sometimes generates a fence, either for an earlier send or for one that may arrive later.
     fn fenced(&mut self) -> Option<QueueCommand> {
         if !self.random.chance(10) || self.version == 0 {
             return None;
@@ -110,7 +113,7 @@ impl History {
         Some(QueueCommand { invocation: send.invocation, op: Some(QueueOp::Fence(Fence {})) })
     }
 
-    /// Remembers receipts of a reply.
+    /// Keeps the latest receipts from a reply, for later deletes and visibility changes.
     pub(crate) fn learn(&mut self, reply: &Reply) {
         let answer = reply.message::<QueueReply>().and_then(|reply| reply.answer.as_ref());
         if let Some(QueueAnswer::Received(received)) = answer {

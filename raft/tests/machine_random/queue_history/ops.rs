@@ -1,4 +1,8 @@
-//! Random operations of clients.
+//! Generates the random operations of a queue's clients: sends, receives, deletes and settings.
+//!
+//! Group names, deduplication ids and attempt ids come from small ranges, so that they repeat. A
+//! *burst* sends thousands of messages, to exceed the work that one batch may do. `mod.rs` packs
+//! the operations into batches for the randomised queue tests.
 
 use bytes::Bytes;
 use raft::command::queue::{
@@ -49,7 +53,7 @@ impl History {
         }
     }
 
-    /// One of few ids, so that it comes again, or none.
+    /// Picks a receive attempt id or none. There are few ids, so that they repeat.
     pub(super) fn attempt(&mut self) -> String {
         if self.random.chance(50) {
             return String::new();
@@ -57,7 +61,8 @@ impl History {
         format!("a{}", self.random.below(12))
     }
 
-    /// Some are large and some small; on standard queues some messages have none.
+    /// Picks a message group. Low numbers are more likely, so that groups differ in size. On a
+    /// standard queue, some messages get no group.
     pub(super) fn group(&mut self) -> String {
         if !self.fifo && self.random.chance(self.alone) {
             return String::new();
@@ -77,8 +82,7 @@ impl History {
         QueueOp::Send(Send { entries: entries.collect() })
     }
 
-    /// About as many as a batch drops when they are too old, or makes visible when their delay
-    /// ends.
+    /// Usually sends about as many messages as one batch can expire or make visible.
     fn burst(&mut self) -> QueueOp {
         if self.random.chance(30) {
             return QueueOp::Expire(Expire {});
@@ -88,7 +92,7 @@ impl History {
         if self.random.chance(20) {
             return self.configure();
         }
-        // The last is the first to become visible.
+        // The delays decrease, so the last message becomes visible first.
         let is_delayed = self.random.chance(50);
         self.redelays = self.fifo && is_delayed && self.random.chance(60);
         let entries = (0..count).map(|number| SendEntry {
@@ -121,7 +125,7 @@ impl History {
         })
     }
 
-    /// One that was given out, mostly.
+    /// Picks a receipt. Most were really issued, and a few are invented.
     pub(super) fn receipt(&mut self) -> Receipt {
         let invented =
             Receipt { sequence: self.random.below(30), delivery: self.random.below(3) as u32 };

@@ -1,4 +1,8 @@
-//! Random messages between partitions.
+//! Generates random operations that move messages between queue partitions.
+//!
+//! They cover dead letters, move tasks, an operator's redrives, acknowledgements and arrivals. The
+//! other partitions do not exist: this file invents their commands. That fills the outbox and the
+//! inbox, so that the tests of checkpoints and snapshots cover their rows.
 
 use bytes::Bytes;
 use raft::command::queue::{
@@ -9,7 +13,8 @@ use raft::command::queue::{
 use super::History;
 
 impl History {
-    /// Numbers of departures are guessed, and those of arrivals sometimes repeated.
+    /// Generates one such operation. Acknowledged numbers are guessed, and arrivals sometimes
+    /// repeat.
     pub(super) fn travel(&mut self) -> QueueOp {
         match self.random.below(6) {
             0 => QueueOp::Receive(Receive {

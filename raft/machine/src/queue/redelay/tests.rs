@@ -2,7 +2,7 @@
 //!
 //! Each test delays more than two portions of messages, and then changes the delay. No message may
 //! become visible early, even if the state is reloaded halfway.
-//!
+
 use super::*;
 use crate::command::queue::{Configure, Expire, QueueOp, Send, SendEntry};
 use crate::queue::testing::{apply, queue, receive};

@@ -3,7 +3,7 @@
 //! Each test delays over two batches' worth of messages until the same instant. Some messages are
 //! then overdue: their deadline has passed, but their state has not changed yet. Counts, FIFO order
 //! and receipts must be correct all the same.
-//!
+
 use bytes::Bytes;
 
 use super::*;

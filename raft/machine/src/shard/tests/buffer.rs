@@ -3,7 +3,7 @@
 //! A record must stay until each of its stages, such as backup and delivery, has handled it. A
 //! repeated command must have no effect. The tests reload the shard between commands, to show that
 //! both hold across a restart.
-//!
+
 use super::*;
 use crate::command::buffer::{Advance, Entries, Import, Portion, Stage};
 

@@ -2,7 +2,7 @@
 //!
 //! It may forget an idle stream. It must keep a stream that has no record yet, and the marker that
 //! hides a deleted stream's records. The test fills the table until only those remain.
-//!
+
 use super::*;
 use crate::command::log_streams::{LOG_STREAMS_MAX, ListStreams, PutEvents, StreamName};
 

@@ -3,7 +3,7 @@
 //! Records are read in order from any index or time, and a retried call puts nothing. A closed
 //! shard takes no more records. The tests apply commands directly, without Raft, at times that they
 //! choose.
-//!
+
 use super::*;
 use crate::command::shard::{
     CloseShard, Expire, Placed, PutRecords, ReadRecords, Recall, RecordEntry, Records,

@@ -2,7 +2,7 @@
 //!
 //! The surviving replica may lack records that a reader has already passed. So the recovery skips a
 //! large range of indexes. Here the survivor ends at index 2, and the reader resumes at 50.
-//!
+
 use super::*;
 use crate::Skip;
 use crate::base::skip::STEP;
