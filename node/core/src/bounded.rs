@@ -1,9 +1,12 @@
-//! Keeps a cache within its size, without emptying it.
+//! Size-limited insertion into a map that serves as a cache.
+//!
+//! Clients choose the keys of some caches, such as access keys, so those caches need a bound. A
+//! full cache evicts one entry for each new one, and is never emptied at once.
 
 use std::collections::BTreeMap;
 
-/// Inserts an entry. A full map first loses the entry that follows `key`, or else its first one.
-/// That needs no list of uses, and two keys cannot keep evicting each other.
+/// Inserts an entry. A full map first evicts the entry at or after `key`, or else its first entry.
+/// Unlike LRU, this needs no record of uses. Two keys cannot keep evicting each other.
 pub(crate) fn insert_bounded<K: Ord + Clone, V>(
     map: &mut BTreeMap<K, V>,
     entries_max: usize,

@@ -1,7 +1,8 @@
-//! What other services need from KMS: data keys for the bodies that they seal.
+//! The interface through which services get data keys to encrypt the bodies that they store.
 //!
-//! KMS provides the implementation when it starts, so no service depends on its crate. Data keys
-//! are not cached here.
+//! A data key encrypts bodies, and is stored only in wrapped form: encrypted under a KMS key. The
+//! service that manages keys provides the implementation when it starts, so no other service
+//! depends on its crate. Data keys are not cached here.
 
 use std::sync::{Arc, OnceLock};
 
@@ -15,9 +16,9 @@ pub const DATA_KEY_BYTES: usize = 32;
 /// The operations of KMS for other services. They read the local catalog, and catch up with it
 /// before they return an error.
 pub trait KeyService: Send + Sync {
-    /// The ARN of the key that a key id, key ARN, alias or alias ARN means in an account and a
-    /// region. It creates `alias/aws/sqs`, `alias/aws/sns` and `alias/aws/kinesis` on first use. It
-    /// checks neither the key's state nor any policy.
+    /// Resolves a key id, key ARN, alias or alias ARN to a key's ARN, in an account and a region.
+    /// An AWS managed key, such as `alias/aws/sqs`, is created on first use. Neither the key's
+    /// state nor any policy is checked.
     fn resolve<'a>(&'a self, account: &'a str, region: &'a str, id: &'a str) -> Asked<'a, String>;
 
     /// Makes a data key. The requester needs `kms:GenerateDataKey`.
@@ -27,17 +28,17 @@ pub trait KeyService: Send + Sync {
     fn decrypt<'a>(&'a self, usage: KeyUse<'a>, wrapped: &'a [u8]) -> Asked<'a, DataKey>;
 }
 
-/// An answer of KMS, once it is ready.
+/// The future result of a [`KeyService`] call.
 pub type Asked<'a, T> = BoxFuture<'a, Result<T, KeyError>>;
 
 /// Who uses a key, and for what.
 #[derive(Clone, Copy)]
 pub struct KeyUse<'a> {
-    /// What [`KeyService::resolve`] returned.
+    /// The ARN that [`KeyService::resolve`] returned.
     pub key_arn: &'a str,
-    /// `None` is the cluster itself: the key's state is checked, but no policy.
+    /// `None` means the cluster itself. The key's state is then checked, but no policy.
     pub requester: Option<&'a Requester>,
-    /// Such as `sqs`, which makes `kms:ViaService` `sqs.REGION.amazonaws.com`.
+    /// The calling service. For example, `sqs` sets `kms:ViaService` to `sqs.REGION.amazonaws.com`.
     pub service: &'a str,
     /// The encryption context. Decryption needs the same one.
     pub context: &'a [(&'a str, &'a str)],
@@ -64,7 +65,7 @@ pub enum KeyError {
     /// The key with this ARN is scheduled for deletion.
     #[error("{0} is pending deletion.")]
     PendingDeletion(String),
-    /// The requester may not use the key. This is the whole message.
+    /// The requester may not use the key. The string is the whole error message.
     #[error("{0}")]
     Denied(String),
     /// The ciphertext is damaged, or was made with another key or context.
@@ -75,7 +76,7 @@ pub enum KeyError {
     Unavailable(String),
 }
 
-/// A node's KMS. Workers may keep a clone.
+/// A handle to the node's [`KeyService`], which is set after startup. Workers may keep a clone.
 #[derive(Clone, Default)]
 pub struct KmsHandle(Arc<OnceLock<Arc<dyn KeyService>>>);
 

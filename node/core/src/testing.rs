@@ -1,4 +1,5 @@
-//! Fixtures for the unit tests of all node crates: queue partitions in one process, and a clock.
+//! Fixtures for the unit tests of all node crates: single-replica queue partitions in one process,
+//! and a clock that the test sets.
 //!
 //! The module is not behind a feature, because that would compile this crate twice.
 
@@ -26,16 +27,16 @@ use raft::types::{GroupId, Millis, NodeId};
 use raft::wal::WalOptions;
 
 const ME: NodeId = NodeId(1);
-/// How long messages live.
+/// The retention period of the queues that [`open`] creates.
 pub const RETENTION_MS: u64 = 60_000;
-/// A failed test ends instead of waiting forever.
+/// The limit on a test's waits, so that a failing test ends.
 pub const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// A manual clock that starts at 1 s.
 pub struct Hand(AtomicU64);
 
 impl Hand {
-    /// Moves the clock.
+    /// Sets the time.
     pub fn set(&self, now_ms: u64) {
         self.0.store(now_ms, Ordering::Relaxed);
     }
@@ -64,7 +65,7 @@ pub fn start(dir: &Path) -> (Arc<Hand>, Arc<Groups>) {
     (clock, Groups::start(env.clone(), dir, store, peers, options).unwrap())
 }
 
-/// Opens a queue's only partition, led here.
+/// Opens a queue partition with one replica, and waits until that replica leads.
 pub async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
     let initial = InitialMembers { members: BTreeSet::from([ME]), first: true };
     let origin = Origin::Bootstrap(initial);
@@ -85,7 +86,7 @@ pub async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
     group
 }
 
-/// Executes a command.
+/// Proposes a command, and returns its answer.
 pub async fn propose(group: &Group, op: QueueOp) -> QueueAnswer {
     let command = QueueCommand { invocation: Bytes::new(), op: Some(op) };
     let reply = group.propose(command.encode_to_vec().into()).await.unwrap();
@@ -93,7 +94,7 @@ pub async fn propose(group: &Group, op: QueueOp) -> QueueAnswer {
     reply.answer.unwrap()
 }
 
-/// Sends messages of a message group.
+/// Sends `messages` messages, all in one message group.
 pub async fn send(group: &Group, messages: usize, message_group: &str) {
     let entry =
         SendEntry { body: "m".into(), group: message_group.to_owned(), ..SendEntry::default() };

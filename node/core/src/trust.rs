@@ -1,4 +1,6 @@
-//! The trust roots for outbound HTTPS.
+//! The CAs that outbound HTTPS connections trust, and the rustls configuration built from them.
+//!
+//! These are for servers outside the cluster. TLS between nodes is in `raft::env::tls`.
 
 use std::io;
 use std::path::Path;
@@ -21,7 +23,7 @@ pub async fn roots_of_machine() -> io::Result<RootCertStore> {
     Ok(roots)
 }
 
-/// The certificates of a PEM file. Blocks.
+/// Reads the CA certificates in a PEM file. This blocks the thread.
 pub fn roots_in(path: &Path) -> anyhow::Result<RootCertStore> {
     let certificates = CertificateDer::pem_file_iter(path)?.collect::<Result<Vec<_>, _>>()?;
     let mut roots = RootCertStore::empty();

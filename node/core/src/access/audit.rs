@@ -1,4 +1,8 @@
-//! The audit trail: denials and management calls, in the journal and as CloudTrail's records.
+//! The audit trail, which tells an operator who changed a resource and who was denied.
+//!
+//! Denials and management calls go to the node's journal. If an audit log is configured, they also
+//! go there, in CloudTrail's record format. Anyone can cause a denial, so recording is
+//! rate-limited.
 //!
 //! An event holds nothing of a request's input except the resource's ARN, so it has no secrets.
 
@@ -16,14 +20,13 @@ use super::context::iso_time;
 use super::{AccessConfig, AuditLog, Mode, Principal, Requester};
 use crate::metrics::{ACCESS_DENIED, AUDIT_DROPPED, Page};
 
-/// Anyone can cause denials. So in each second only this many different ones are recorded for each
-/// reason. The metric counts them all.
+/// The most distinct denials recorded per second for each reason. The metric counts all denials.
 const DENIALS_PER_SECOND: usize = 50;
-/// Anonymous callers get one record in this time for their denials, and one for their calls.
+/// Anonymous callers together get one denial record and one call record per interval.
 const ANONYMOUS_INTERVAL: Duration = Duration::from_millis(100);
-/// After a quiet time they get this many of each at once.
+/// The burst size of both rate limits for anonymous callers.
 const ANONYMOUS_BURST: u32 = 500;
-/// Strings that clients choose are cut to this many characters.
+/// Strings that clients choose are truncated to this many characters.
 const CHARS_MAX: usize = 1_024;
 
 /// Why a request was denied.
@@ -60,15 +63,15 @@ impl Reason {
     }
 }
 
-/// Who called what.
+/// The caller, the operation and the resource of an audit record.
 pub(crate) struct AuditEvent<'a> {
-    /// The signing name.
+    /// The service's signing name, such as `sqs`.
     pub(crate) service: &'a str,
     pub(crate) operation: &'a str,
     pub(crate) requester: &'a Requester,
     pub(crate) access_key_id: Option<&'a str>,
     pub(crate) request_id: Option<&'a str>,
-    /// The ARN, or empty.
+    /// The resource's ARN, or empty.
     pub(crate) resource: &'a str,
 }
 
@@ -78,7 +81,8 @@ pub(crate) struct AuditTrail {
     journal: Journal,
     log: Option<AuditLog>,
     denials: Mutex<Denials>,
-    /// Denials have their own budget, so that callers without a token cannot hide those with one.
+    /// Anonymous denials have a separate budget, so a flood of them cannot hide anonymous calls
+    /// that a token admitted.
     anonymous_calls: Mutex<AnonymousBudget>,
 }
 
@@ -107,7 +111,8 @@ struct Denials {
     counts: BTreeMap<(String, Reason), u64>,
     /// The second of uptime that `recorded` is about.
     second: u64,
-    /// By reason, and by whether the caller is anonymous.
+    /// The access key, operation and resource of each denial recorded in this second. The key is
+    /// the reason, and whether the caller is anonymous.
     recorded: BTreeMap<(Reason, bool), BTreeSet<[String; 3]>>,
     anonymous: AnonymousBudget,
 }
@@ -174,7 +179,7 @@ impl AuditTrail {
         }
     }
 
-    /// Counts a denial. Returns whether it is also to be recorded.
+    /// Counts a denial. Returns whether the rate limits also allow a record of it.
     fn count(&self, event: &AuditEvent<'_>, reason: Reason) -> bool {
         let second = self.env.uptime.uptime().as_secs();
         let mut denials = self.denials.lock();
@@ -189,7 +194,7 @@ impl AuditTrail {
             && (!event.is_anonymous() || denials.anonymous.take())
     }
 
-    /// Shows all counters from the start, so that an alert sees their first increase.
+    /// Adds the counters to a page. Zeros are included, so that an alert sees the first increase.
     pub(crate) fn collect(&self, services: impl Iterator<Item = &'static str>, page: &mut Page) {
         let counts = self.denials.lock().counts.clone();
         for service in services {

@@ -1,4 +1,7 @@
-//! The file of the audit trail. A thread writes it, so a slow or full disk delays no request.
+//! Writes the audit trail to a file, one JSON record per line.
+//!
+//! A dedicated thread does the writing, so a slow or full disk delays no request. If the thread
+//! falls behind or a write fails, lines are dropped and a metric counts them.
 
 use std::fs::OpenOptions;
 use std::io::{self, Write};
@@ -7,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use std::sync::{Arc, mpsc};
 
-/// Lines that may wait for the thread. Further ones are dropped and counted.
+/// The most lines that may wait for the thread. Further lines are dropped and counted.
 const QUEUED_MAX: usize = 4_096;
 
 /// A handle to the log. Clones share it.

@@ -1,4 +1,8 @@
-//! The two sides of a policy check, and the condition keys that follow from them.
+//! The inputs of a policy check: who calls ([`Requester`]), and on which resource
+//! ([`PolicyTarget`]).
+//!
+//! IAM policies can test condition keys such as `aws:SourceIp`. The global keys are derived here
+//! from the requester and the target, so that no service has to supply them.
 
 use std::collections::BTreeMap;
 use std::fmt::Display;
@@ -20,13 +24,13 @@ use super::{CredentialsKind, Identity, Keys, Policy, PolicyKind, Principal};
 pub struct Requester {
     /// The principal and its policies.
     pub identity: Arc<Identity>,
-    /// The kind of credentials that it used.
+    /// The kind of credentials that the caller used.
     pub kind: CredentialsKind,
     pub(crate) has_known_key: bool,
     pub(crate) origin: Origin,
 }
 
-/// How a request arrived.
+/// How a request arrived: the facts that condition keys and audit records need.
 #[derive(Clone, Default)]
 pub(crate) struct Origin {
     pub(crate) address: Option<IpAddr>,
@@ -34,12 +38,13 @@ pub(crate) struct Origin {
     pub(crate) region: String,
     pub(crate) user_agent: Option<HeaderValue>,
     /// The body's SHA-256 in hexadecimal, if the access key is known and the body is not streamed.
-    /// The signature needs it first, and then the idempotency key takes it.
+    /// Signature verification reads it first. Then the idempotency key consumes it.
     pub(crate) body_hash: String,
 }
 
 impl Origin {
-    /// Only the last value of a trusted proxy's header counts: the client can forge earlier ones.
+    /// Reads the origin from a request's head. Only the last value of a trusted proxy's header
+    /// counts, because the client can forge earlier ones.
     pub(crate) fn of(head: &Parts, region: &str, trusted_proxies: &[IpNet]) -> Origin {
         let peer: Option<IpAddr> = head.extensions.get().copied();
         let is_proxy =
@@ -68,7 +73,8 @@ impl Origin {
 impl Requester {
     /// A service principal, such as `sns.amazonaws.com`, that acts for the resource `source_arn`.
     ///
-    /// Only services get `aws:SourceOwner`. A topic's default policy allows everyone who has it.
+    /// Only service principals get `aws:SourceOwner`, because default policies, such as a topic's,
+    /// allow every caller with a matching value.
     pub fn service(name: &str, source_arn: &str) -> Requester {
         let (account, region) =
             Arn::parse(source_arn).map_or(("", ""), |arn| (arn.account, arn.region));
@@ -94,7 +100,7 @@ impl Requester {
         self.origin.address
     }
 
-    /// Another identity on the same connection.
+    /// A copy of this requester with another identity and the same origin.
     pub fn with_identity(&self, identity: Identity) -> Requester {
         Requester { identity: Arc::new(identity), ..self.clone() }
     }
@@ -105,16 +111,16 @@ impl Requester {
     }
 }
 
-/// A resource as policies see it.
+/// The properties of a resource that a policy check needs.
 #[derive(Clone)]
 pub struct Target {
-    /// Its ARN, or `*` for an action that has no resource.
+    /// The resource's ARN, or `*` for an action that has no resource.
     pub arn: String,
-    /// Where it is. Empty for a global resource, and for `*`.
+    /// The resource's region. Empty for a global resource, and for `*`.
     pub region: String,
-    /// Its own policy.
+    /// The resource-based policy, if there is one.
     pub policy: Option<Arc<Policy>>,
-    /// Its tags.
+    /// The values of `aws:ResourceTag/…`.
     pub tags: BTreeMap<String, String>,
 }
 
@@ -169,7 +175,7 @@ pub(super) fn global_key(
         "aws:epochtime" => (clock.now().0 / 1000).to_string(),
         "aws:multifactorauthpresent" if who.kind != CredentialsKind::LongTerm => "false".to_owned(),
         _ => {
-            // IAM also has its own prefix for this key.
+            // The prefix is ignored, because IAM also calls this key `iam:ResourceTag/…`.
             let (_, name) = key.split_once(':')?;
             let name = name.strip_prefix("resourcetag/")?.to_lowercase();
             target.tags.iter().find(|(tag, _)| tag.to_lowercase() == name)?.1.clone()

@@ -1,4 +1,8 @@
-//! Credentials: the root's keys, and a cache of what access keys stand for.
+//! The root user's configured keys, and a cache of the credentials behind each access key.
+//!
+//! Every signed request needs its key's secret and its principal's policies. The cache avoids
+//! reading them from the catalog each time. An entry remembers which catalog records it was
+//! computed from, and is valid until one of them changes.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -21,10 +25,10 @@ use crate::bounded::insert_bounded;
 const CACHED_MAX: usize = 10_000;
 /// IAM's limit on the length of an access key id. Longer ones are not cached.
 const KEY_ID_BYTES_MAX: usize = 128;
-/// Signing keys for each access key. A client needs one for each service and region that it calls.
+/// The most signing keys cached per access key. A client needs one for each service and region.
 const SCOPES_MAX: usize = 8;
 
-/// What an access key stands for.
+/// The secret and the identity behind an access key.
 pub struct Credentials {
     /// The secret access key.
     pub secret: String,
@@ -34,7 +38,7 @@ pub struct Credentials {
     pub kind: CredentialsKind,
     /// The end of the session, if the key is temporary.
     pub expires: Option<Millis>,
-    /// What all this was computed from. It stays cached while those records are unchanged.
+    /// The catalog records behind these credentials. They stay cached until one of those changes.
     pub reads: CatalogReads,
 }
 
@@ -51,7 +55,7 @@ pub enum CredentialsKind {
     AssumedRole,
 }
 
-/// The secrets of the default account's root by access key id, and how often they have changed.
+/// The secrets of the default account's root user by access key id, and a count of their changes.
 #[derive(Default)]
 pub struct RootKeys(RwLock<(BTreeMap<String, String>, u64)>);
 
@@ -68,7 +72,7 @@ impl RootKeys {
         self.0.read().1
     }
 
-    /// The credentials of one of these keys.
+    /// The root user's credentials, if `access_key_id` is one of these keys.
     pub fn credentials(&self, access_key_id: &str, region: &str) -> Option<Credentials> {
         Some(Credentials {
             secret: self.0.read().0.get(access_key_id)?.clone(),
@@ -104,7 +108,7 @@ fn root(account: &AccountId, region: &str) -> Principal {
     }
 }
 
-/// What a request presents.
+/// The cache key: the access key and session token that a request presents, and its AWS partition.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Presented {
     pub(crate) access_key_id: String,
@@ -112,7 +116,7 @@ pub(crate) struct Presented {
     pub(crate) partition: &'static str,
 }
 
-/// The state that a lookup has read.
+/// The versions of the catalog and of the root keys at the start of a lookup.
 pub(crate) struct Stamp {
     pub(crate) catalog_version: u64,
     pub(crate) root_version: u64,
@@ -121,12 +125,12 @@ pub(crate) struct Stamp {
 /// The result of looking up an access key.
 pub(crate) struct Lookup {
     root_version: u64,
-    /// The last version of the catalog in which this result was found to hold.
+    /// The latest catalog version for which this result is known to be valid.
     catalog_version: AtomicU64,
     /// `None` if the key is unknown.
     pub(crate) credentials: Option<Credentials>,
-    /// While access is not enforced, an unknown key is its account's root, which every service
-    /// knows.
+    /// For an unknown key this is the root of the claimed account. Such a caller is served only
+    /// while access is not enforced.
     pub(crate) identity: Arc<Identity>,
     signing_keys: Mutex<Vec<(String, SigningKey)>>,
 }
@@ -146,7 +150,8 @@ impl Lookup {
         }
     }
 
-    /// Whether the result holds in a later catalog. An unknown key may have been created.
+    /// Whether the result is still valid in a later catalog. The result for an unknown key never
+    /// is, because the key may have been created since.
     pub(crate) fn holds_in(&self, catalog: &Catalog) -> bool {
         let holds = self.credentials.as_ref().is_some_and(|it| it.reads.are_unchanged(catalog));
         if holds {
@@ -177,19 +182,19 @@ impl Lookup {
     }
 }
 
-/// Lookups by access key id. A change of any record that one has read outdates it. So a revoked key
-/// or a changed policy takes effect as soon as this node has applied it.
+/// Caches lookups by access key. A lookup becomes invalid when a record that it read changes. So a
+/// revoked key or a changed policy takes effect as soon as this node has applied the change.
 #[derive(Default)]
 pub(crate) struct CredentialsCache {
     known: Lookups,
-    /// Apart, so that made-up keys cannot displace real ones.
+    /// Unknown keys have their own map, so that made-up keys cannot evict real ones.
     unknown: Lookups,
 }
 
 type Lookups = RwLock<BTreeMap<Presented, Arc<Lookup>>>;
 
 impl CredentialsCache {
-    /// `still_holds` is asked only after the catalog has changed.
+    /// Returns the cached lookup if it is valid. `is_still_valid` runs only after a catalog change.
     pub(crate) fn get(
         &self,
         presented: &Presented,
@@ -211,7 +216,7 @@ impl CredentialsCache {
         let lookups = if lookup.credentials.is_some() {
             &self.known
         } else {
-            // The entry of a revoked key would hide this one.
+            // A revoked key's old entry would be found first, and would hide the new one.
             self.known.write().remove(&presented);
             &self.unknown
         };

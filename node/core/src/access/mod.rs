@@ -1,7 +1,7 @@
-//! Access control: the mode, the credentials that a node has seen, and policy checks.
+//! Access control: the enforcement mode, cached credentials, policy checks and the audit trail.
 //!
-//! `service/authenticate.rs` and `service/authorize.rs` apply this to requests. Workers that act as
-//! a service principal call [`Access::check`] themselves. The policy language is in
+//! `service/authenticate.rs` and `service/authorize.rs` apply this module to requests. Workers that
+//! act as a service principal call [`AccessControl::check`] themselves. The policy language is in
 //! `api-policy-engine`.
 
 use std::fmt;
@@ -29,13 +29,13 @@ use credentials::CredentialsCache;
 pub use credentials::{Credentials, CredentialsKind, RootKeys};
 pub use reads::CatalogReads;
 
-/// What a node does about signatures and policies.
+/// How strictly a node checks signatures and policies.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Mode {
     /// Checks nothing. Keys that IAM or STS issued still identify their caller.
     Off,
-    /// Records what `Enforce` would reject, and serves it.
+    /// Records the requests that `Enforce` would reject, but serves them.
     Audit,
     /// Rejects callers that are not authenticated or not authorized.
     #[default]
@@ -58,19 +58,18 @@ impl FromStr for Mode {
 /// A node's settings for access control.
 #[derive(Clone, Debug, Default)]
 pub struct AccessConfig {
-    /// What is checked.
     pub mode: Mode,
     /// The keys of the root of account 000000000000.
     pub root: Arc<RootKeys>,
     /// The proxies whose headers decide `aws:SourceIp` and `aws:SecureTransport`.
     pub trusted_proxies: Vec<IpNet>,
-    /// Where denials and management calls go, besides the journal.
+    /// A file that receives denials and management calls, in addition to the journal.
     pub audit_log: Option<AuditLog>,
-    /// The regions in which resources can be created. If it is empty, they can be in any.
+    /// The regions in which resources can be created. An empty list allows every region.
     pub regions: Vec<String>,
 }
 
-/// A node's access control.
+/// A node's access settings, with its credentials cache and its audit trail.
 pub struct Access {
     mode: Mode,
     env: Env,
@@ -82,7 +81,6 @@ pub struct Access {
 }
 
 impl Access {
-    /// Creates the access control of a node.
     pub fn new(config: &AccessConfig, env: &Env, journal: Journal) -> Access {
         Access {
             mode: config.mode,
@@ -95,7 +93,6 @@ impl Access {
         }
     }
 
-    /// What this node checks.
     #[inline]
     pub fn mode(&self) -> Mode {
         self.mode
@@ -151,7 +148,7 @@ impl Access {
         self.enforce(denied)
     }
 
-    /// Why the policies deny an action, if they do and the mode is not off. Records nothing.
+    /// Returns the denial if the policies deny an action and the mode is not off. Records nothing.
     pub fn denial(
         &self,
         who: &Requester,
@@ -164,7 +161,7 @@ impl Access {
             .then(|| Denied::new(who, action, &target.arn, &decision.reason(action)))
     }
 
-    /// Records the denial of a request that is no API call, and whose URL has no valid token.
+    /// Records the denial of a request that is not an API call and has no valid token in its URL.
     pub fn record_invalid_token(&self, service: &str, operation: &str, head: &Parts) {
         if self.mode != Mode::Enforce {
             return;
@@ -196,7 +193,7 @@ impl Access {
     }
 }
 
-/// A denial. It is displayed as AWS's message.
+/// A denied action. It displays as the error message that AWS would send.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Denied(String);
 

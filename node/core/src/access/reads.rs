@@ -1,19 +1,22 @@
-//! The catalog's records that a cached result was computed from.
+//! The read set of a cached result: the catalog records that it was computed from.
+//!
+//! The catalog's version rises with every change. Comparing only the read set lets cached
+//! credentials survive changes to unrelated records.
 
 use raft::command::catalog::{ResourceKey, Transaction};
 use raft::machine::catalog::Catalog;
 
-/// Records and ranges of records, as they were read. The default has read nothing.
+/// The versions of the records and ranges that were read. The default is the empty set.
 #[derive(Default)]
 pub struct CatalogReads {
-    /// With their versions, or 0 if they did not exist.
+    /// Each record's key and version. The version is 0 if the record did not exist.
     records: Vec<(ResourceKey, u64)>,
-    /// By their first keys, with the result of `fingerprint`.
+    /// Each range's first key and its `fingerprint`.
     ranges: Vec<(ResourceKey, (usize, u64))>,
 }
 
 impl CatalogReads {
-    /// The reads that `transaction` has noted during this read of `catalog`.
+    /// The read set of `transaction`, which must have been built from this state of `catalog`.
     pub fn of(catalog: &Catalog, transaction: Transaction) -> CatalogReads {
         let records = transaction.reads.into_iter();
         let ranges = transaction.ranges.into_iter().filter_map(|range| range.first);
@@ -71,8 +74,8 @@ mod tests {
         assert!(machine.as_catalog().unwrap().version() > before, "the change was rejected");
     }
 
-    /// Whether reads of the user `ann`, the missing user `bob` and the groups survive a change.
-    /// Also whether the version of all users does.
+    /// Returns whether a change leaves two things intact. The first is a read set of the user
+    /// `ann`, the missing user `bob` and the groups. The second is the version of all users.
     fn survive(change: Transaction) -> (bool, bool) {
         let mut machine = Machine::new(MachineKind::Catalog);
         for (resource_type, name) in [(User, "ann"), (UserGroup, "old"), (UserGroup, "new")] {

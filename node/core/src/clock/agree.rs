@@ -31,7 +31,7 @@ pub(super) fn allowed(mut clocks: Vec<Millis>, nodes: usize) -> Option<Allowed> 
 }
 
 impl Allowed {
-    /// This range, `ms` milliseconds later.
+    /// This range, shifted `ms` milliseconds into the future.
     pub(super) fn later(self, ms: u64) -> Allowed {
         Allowed { earliest: self.earliest.after(Millis(ms)), latest: self.latest.after(Millis(ms)) }
     }
@@ -63,7 +63,7 @@ mod tests {
         Some((allowed.earliest.0, allowed.latest.0))
     }
 
-    /// Draws numbers; the same each time.
+    /// A deterministic generator of pseudo-random numbers.
     struct Draw(u64);
 
     impl Draw {
@@ -89,7 +89,7 @@ mod tests {
                 3 => NOW + YEAR,
                 _ => NOW - 100_000 + draw.below(200_000),
             }));
-            // Some are not heard.
+            // Some nodes do not answer.
             while draw.below(3) == 0 && all.len() > 1 {
                 all.remove(draw.below(all.len() as u64) as usize);
             }

@@ -27,8 +27,9 @@ impl Decided {
         Decided { at, allowed }
     }
 
-    /// Decides from the clocks of `electors` nodes, for the instant at which the most clocks are
-    /// known. `None` if the clocks allow no time at any instant after that of `before`.
+    /// Decides the time in a cluster of `electors` nodes, for the instant at which the most clocks
+    /// are known. Returns `None` if the clocks allow no time at any instant after the `previous`
+    /// decision.
     pub(super) fn by(
         readings: &[Reading],
         electors: usize,
@@ -54,13 +55,13 @@ impl Decided {
         self.allowed.later(millis(elapsed).0)
     }
 
-    /// Whether the decision is recent.
+    /// Whether the decision is younger than `READING_TTL`.
     pub(super) fn is_fresh(self, now: Instant) -> bool {
         now.saturating_duration_since(self.at) < FRESH
     }
 }
 
-/// The clocks that are known at a moment.
+/// The values of the clocks that are known at `moment`.
 fn showed(readings: &[Reading], moment: Instant) -> Vec<Millis> {
     readings.iter().filter_map(|reading| reading.showed(moment)).collect()
 }

@@ -44,10 +44,11 @@ pub use report::Report;
 pub(crate) const OFFSET_MS_MAX: u64 = 1_000;
 
 /// A node that still does not know the time this long after startup assumes that most nodes are
-/// gone.
+/// down.
 const MOST_AWAY: Duration = Duration::from_secs(60);
 
-/// The wall clock and the monotonic clock are read together. A slower reading is discarded.
+/// The wall clock and the monotonic clock are read together. If that takes longer than this, the
+/// reading is discarded.
 const OWN_LOOK_MAX: Duration = Duration::from_millis(100);
 
 /// The node's own clock, corrected to the range that a majority allows.
@@ -63,6 +64,7 @@ pub struct AgreedClock {
 struct State {
     /// The nodes whose majority decides.
     electors: BTreeSet<NodeId>,
+    /// The latest reading of each other node's clock.
     heard: BTreeMap<NodeId, Reading>,
     /// The reading of this node's own clock.
     own: Option<Reading>,
@@ -81,7 +83,7 @@ pub struct ClockStatus {
 }
 
 impl ClockStatus {
-    /// Whether the node's own clock is not used.
+    /// Whether the node's own clock is too far off to be used.
     pub(crate) fn is_off(&self) -> bool {
         self.offset_ms.is_some_and(|offset| offset.unsigned_abs() > OFFSET_MS_MAX)
     }
@@ -119,7 +121,7 @@ impl AgreedClock {
         }
     }
 
-    /// Describes the electors and their clocks, for messages.
+    /// Lists the electors and their clocks, for log messages.
     fn clocks(&self) -> String {
         let now = Instant::now();
         let state = self.state.lock();
@@ -134,7 +136,7 @@ impl AgreedClock {
         state.electors.iter().map(clock).collect::<Vec<_>>().join(", ")
     }
 
-    /// Records a node's clock, requested at `asked`.
+    /// Records a reading of another node's clock, which was requested at `requested_at`.
     pub fn heard(&self, node: NodeId, asked: Instant, clock: Millis) {
         let answered = Instant::now();
         let mut state = self.state.lock();
@@ -144,8 +146,8 @@ impl AgreedClock {
         }
     }
 
-    /// Adopts another node's agreed time, requested at `asked`, unless this node already knows the
-    /// time.
+    /// Adopts another node's agreed time, which was requested at `requested_at`. Does nothing if
+    /// this node already knows the time.
     pub fn learn(&self, asked: Instant, time: Millis) {
         let reading = Reading::new(asked, Instant::now(), time);
         let mut state = self.state.lock();
@@ -158,7 +160,7 @@ impl AgreedClock {
     /// Changes nothing if their readings are insufficient.
     pub fn decide(&self, voters: BTreeSet<NodeId>, learners: BTreeSet<NodeId>) {
         let (now, own) = (Instant::now(), self.own.now());
-        // This process may have stalled in between.
+        // The process may have stalled between reading the two clocks.
         if now.elapsed() > OWN_LOOK_MAX {
             return;
         }
@@ -183,7 +185,7 @@ impl AgreedClock {
 }
 
 impl State {
-    /// A node's clock reading, if there is one.
+    /// A node's clock reading. Readings of other nodes count only while they are fresh.
     fn reading(&self, node: NodeId, me: NodeId, now: Instant) -> Option<Reading> {
         if node == me {
             return self.own;

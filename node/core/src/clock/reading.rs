@@ -1,5 +1,8 @@
-//! Consecutive samples of one clock. They are anchored to this node's monotonic clock, so a jump of
-//! the local wall clock does not affect them.
+//! What this node knows about one clock, from consecutive samples of it.
+//!
+//! A sample takes a round trip, so it has an error. Two samples that agree show that the clock was
+//! not set in between, which `decided.rs` relies on. Samples are anchored to this node's monotonic
+//! clock, so a jump of the local wall clock does not affect them.
 
 use std::time::Duration;
 
@@ -12,9 +15,9 @@ use super::agree::Allowed;
 pub(super) const FRESH: Duration = Duration::from_secs(10);
 /// The longest gap between two agreeing samples that rules out a step in between.
 const GAP_MAX: Duration = Duration::from_secs(3);
-/// A slower sample is too imprecise: this process or the other one stalled.
+/// The longest round trip of a usable sample. A longer one means that either process stalled.
 const LOOK_MAX: Duration = Duration::from_secs(2);
-/// Two readings agree if the clock was set by at most this in between, in milliseconds. It leaves
+/// The largest difference between two readings that still agree, beyond their errors. It leaves
 /// room for rounding and for a clock that is being slewed.
 const STEP_MS_MAX: u64 = 10;
 
@@ -31,8 +34,8 @@ pub(super) struct Reading {
 }
 
 impl Reading {
-    /// A sample that showed `clock` between `asked` and `answered`. `None` if that interval is too
-    /// long.
+    /// A sample that showed `clock` between `requested_at` and `answered`. `None` if that interval
+    /// is too long.
     pub(super) fn new(asked: Instant, answered: Instant, clock: Millis) -> Option<Reading> {
         let took = answered.duration_since(asked);
         let reading = || Reading {
@@ -49,7 +52,7 @@ impl Reading {
         now.duration_since(self.at) < FRESH
     }
 
-    /// The last instant for which this reading is known to hold.
+    /// The last instant at which this reading is known to be valid.
     pub(super) fn until(&self) -> Instant {
         self.until
     }
@@ -69,13 +72,13 @@ impl Reading {
         Millis(self.clock.after(after).0.saturating_sub(before.0))
     }
 
-    /// The clock's value at `moment`, if the reading is known to hold then.
+    /// The clock's value at `moment`, if the reading is known to be valid then.
     pub(super) fn showed(&self, moment: Instant) -> Option<Millis> {
         (self.since <= moment && moment <= self.until).then(|| self.clock(moment))
     }
 
-    /// Merges this sample with earlier ones. If two agree, the one with the shorter round trip is
-    /// more precise.
+    /// Merges this sample with the earlier reading, if they agree. The earlier value is kept if it
+    /// is fresh and its error is less than half as large.
     pub(super) fn after(self, earlier: Option<Reading>) -> Reading {
         let Some(earlier) = earlier.filter(|earlier| self.agrees(earlier)) else {
             return self;
@@ -142,7 +145,7 @@ mod tests {
         let second = reading(begin, 500, 520, 5_505).after(Some(first));
         assert_eq!((known(second, 9), known(second, 501)), (None, None));
         assert_eq!((known(second, 10), known(second, 500)), (Some(5_005), Some(5_495)));
-        // It was set, or not heard for long.
+        // A step, or a long gap between samples, starts a new known period.
         let set = reading(begin, 1_000, 1_000, 9_000).after(Some(second));
         assert_eq!((known(set, 500), known(set, 1_000)), (None, Some(9_000)));
         let late = reading(begin, 4_000, 4_000, 12_000).after(Some(set));

@@ -1,4 +1,7 @@
 //! Logs when a node's clock is off or the time is unknown, and when that ends.
+//!
+//! The agreed clock hides a wrong clock from clients, but an operator must still correct it. A
+//! problem is logged after three checks in a row have found it, and then once a minute.
 
 use std::time::Duration;
 
@@ -85,7 +88,7 @@ mod tests {
         for second in 0..200 {
             let offset_ms = match second {
                 0..10 | 150.. => Some(5),
-                // Only for a moment.
+                // A single bad check is not logged.
                 20 | 30 => Some(90_000),
                 40..110 => Some(-2_000),
                 110..120 => None,

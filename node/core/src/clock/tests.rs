@@ -1,3 +1,9 @@
+//! Tests that the agreed clock stamps the correct time, or none, while a minority of clocks is
+//! wrong.
+//!
+//! Each test plays node 1 on paused tokio time. It sets the local wall clock, feeds in readings of
+//! the other nodes' clocks, and checks the error of the stamp.
+//!
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
@@ -7,7 +13,7 @@ use super::*;
 const NOW: u64 = 2_000_000_000_000;
 const YEAR: u64 = 365 * 86_400_000;
 
-/// A wall clock that can be set. It goes on with tokio's clock, which the test moves.
+/// A wall clock that can be set. It advances with tokio's clock, which the test controls.
 struct Wall {
     began: Instant,
     base: AtomicU64,
@@ -37,12 +43,12 @@ impl Case {
         }
     }
 
-    /// The right time.
+    /// The true time.
     fn time(&self) -> Millis {
         Millis(NOW).after(millis(self.wall.began.elapsed()))
     }
 
-    /// Nodes from 2 on tell clocks that are so far off, and this one decides.
+    /// Records readings with these offsets for nodes 2, 3 and so on. Then decides the time.
     fn hears(&self, offsets: &[i64]) {
         for (node, offset) in (2..).map(NodeId).zip(offsets) {
             let clock = Millis(self.time().0.saturating_add_signed(*offset));
@@ -55,7 +61,7 @@ impl Case {
         self.clock.decide(self.voters.clone(), self.learners.clone());
     }
 
-    /// How far what it would stamp is off.
+    /// The error of the clock's stamp in milliseconds, or `None` if it stamps nothing.
     fn off(&self) -> Option<i64> {
         let stamp = self.clock.stamp()?;
         Some(stamp.0 as i64 - self.time().0 as i64)
@@ -97,7 +103,7 @@ async fn a_node_that_starts_with_a_wrong_clock_stamps_nothing_before_a_majority_
     case.hears(&[]);
     assert_eq!(case.off(), None);
     assert_eq!(case.clock.now(), Millis(0), "nothing is due");
-    // One against one: nobody can tell.
+    // With one clock against another, the node cannot know which is right.
     case.hears(&[0]);
     assert_eq!(case.off(), None);
     assert!(!case.clock.standing().agreed);
@@ -119,15 +125,15 @@ async fn what_was_agreed_goes_on_while_too_few_are_heard_or_they_contradict() {
     let case = Case::new(3, NOW);
     case.hears(&[0, 0]);
     pass(3_600).await;
-    // None is heard, and the own clock jumps.
+    // No other node answers, and the local clock jumps.
     case.wall.base.store(NOW + YEAR, Ordering::Relaxed);
     case.hears(&[]);
     assert_eq!(case.off(), Some(0));
     assert!(!case.clock.standing().agreed);
-    // One is heard, and contradicts the own one.
+    // One node answers, and contradicts the local clock.
     case.hears(&[0]);
     assert_eq!(case.off(), Some(0));
-    // The own one is right again, and the other one is a year behind.
+    // The local clock is right again, and the other clock is a year behind.
     case.wall.base.store(NOW, Ordering::Relaxed);
     pass(20).await;
     case.hears(&[-(YEAR as i64)]);
@@ -138,7 +144,7 @@ async fn what_was_agreed_goes_on_while_too_few_are_heard_or_they_contradict() {
 
 #[tokio::test(start_paused = true)]
 async fn when_all_clocks_are_set_forward_the_time_follows() {
-    // As after a pause of all machines, in which the monotonic clock stood still.
+    // This happens after all machines were suspended, which stops their monotonic clocks.
     let case = Case::new(3, NOW);
     case.hears(&[0, 0]);
     case.wall.base.store(NOW + 600_000, Ordering::Relaxed);
@@ -148,7 +154,7 @@ async fn when_all_clocks_are_set_forward_the_time_follows() {
     assert!(!case.clock.standing().is_off());
 }
 
-/// Node 3 tells a clock that is so far off; node 2 is not heard.
+/// Records a reading of node 3 with this offset, and none of node 2. Then decides the time.
 fn hears_only_the_third(case: &Case, offset: u64) {
     let clock = case.time().after(Millis(offset));
     case.clock.heard(NodeId(3), Instant::now(), clock);
@@ -164,13 +170,13 @@ async fn two_clocks_that_were_wrong_one_after_the_other_are_no_majority() {
         pass(1).await;
     }
     case.hears(&[year, 0]);
-    // Node 2's clock is right again, but it is not heard; node 3's jumps even farther.
+    // Node 2's clock is right again, but node 2 does not answer. Node 3's clock jumps even farther.
     for _ in 0..30 {
         pass(1).await;
         hears_only_the_third(&case, 3 * YEAR);
         assert_eq!(case.off(), Some(0));
     }
-    // Node 2 is heard again.
+    // Node 2 answers again.
     for _ in 0..30 {
         pass(1).await;
         case.hears(&[0, 3 * year]);
@@ -229,7 +235,7 @@ async fn a_node_that_starts_takes_over_the_time_of_one_that_knows_it() {
     assert_eq!(case.off(), None, "one clock against one");
     case.clock.learn(Instant::now(), case.time());
     assert_eq!(case.off(), Some(0));
-    // What it knows is worth more than what it is told later.
+    // A node that knows the time ignores later reports.
     case.clock.learn(Instant::now(), case.time().after(Millis(YEAR)));
     assert_eq!(case.off(), Some(0));
 }

@@ -29,14 +29,14 @@ impl ConfigErrors {
         self.0.push(mistake.into());
     }
 
-    /// Records an error unless `is_right`.
+    /// Records an error unless `is_valid`.
     pub fn ensure(&mut self, is_right: bool, mistake: impl FnOnce() -> String) {
         if !is_right {
             self.0.push(mistake());
         }
     }
 
-    /// Checks that a required setting is present. The default returned otherwise is never used.
+    /// Checks that a required setting is present. If not, returns a default as a placeholder.
     pub fn required<T: Default>(&mut self, flag: &str, value: Option<T>) -> T {
         value.unwrap_or_else(|| {
             self.add(format!("{flag} is missing"));
@@ -70,7 +70,7 @@ impl ConfigErrors {
         }
     }
 
-    /// Ends the check.
+    /// Finishes the validation.
     ///
     /// # Errors
     /// If any error was recorded.

@@ -1,5 +1,8 @@
-//! Scales the log's sizes down for a small disk. With the defaults, the log alone would fill a 1 GB
-//! disk before purging anything. Its cache is scaled to the memory likewise.
+//! Scales the write-ahead log's sizes down for a small machine.
+//!
+//! With the defaults, the log alone would fill a 1 GB disk before purging anything. So segments,
+//! payload files and the checkpoint interval are limited to fractions of the disk. The log's cache
+//! is limited to a fraction of the memory.
 
 use raft::env::Env;
 
@@ -36,7 +39,7 @@ pub fn fit_disk(config: &mut Config, env: &Env) {
         );
         config.wal.segment_bytes = segment;
     }
-    // A payload file is freed only as a whole.
+    // Payload files must be small too, because a file is freed only as a whole.
     config.blobs.file_bytes = config.blobs.file_bytes.min(segment);
     config.checkpoint_bytes = config.checkpoint_bytes.min(total / CHECKPOINTS_PER_DISK);
 }

@@ -1,5 +1,7 @@
-//! A node's configuration: from flags, environment variables and a TOML file, in that order of
-//! precedence.
+//! A node's configuration, as plain structs with their defaults.
+//!
+//! The binary fills them from flags, environment variables and a TOML file, in that order of
+//! precedence. It validates the values with `errors.rs`.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -50,14 +52,14 @@ pub struct Config {
     pub admin_listen: String,
     /// The host by which other nodes and tools reach this one.
     pub advertise: String,
-    /// The `host:port` of peer listeners through which to discover a cluster.
+    /// The `host:port` addresses of peer listeners through which the node discovers a cluster.
     pub seeds: Vec<String>,
     /// How many nodes with empty directories bootstrap a cluster together, including this one. If
     /// unset, the node only joins the cluster of its seeds.
     pub bootstrap_expect: Option<usize>,
     /// The failure zone, or empty.
     pub zone: String,
-    /// The Kubernetes node whose zone the binary puts into `zone` before the node runs.
+    /// The Kubernetes node whose zone the binary copies into `zone` at startup.
     pub zone_from_kubernetes_node: Option<String>,
     /// How queues are partitioned.
     pub partitions: Partitions,
@@ -68,7 +70,7 @@ pub struct Config {
     pub park_after: Duration,
     /// Raft's timeouts and intervals.
     pub timing: Timing,
-    /// The log's sizes.
+    /// The sizes of the write-ahead log's segments and cache.
     pub wal: WalOptions,
     /// How the payloads of a long backlog are moved to files.
     pub blobs: BlobOptions,
@@ -127,13 +129,13 @@ pub struct ApiTls {
 }
 
 impl ApiTls {
-    /// When the certificate in the directory expires. Nothing relies on a generated one.
+    /// When the certificate in the directory expires. `None` for a generated certificate.
     pub fn given_expiry(&self) -> Option<Millis> {
         self.dir.as_ref().and(self.server.as_ref())?.expiry()
     }
 }
 
-/// Origins of pages in browsers, such as `https://app.example.com`.
+/// The web origins that CORS allows, such as `https://app.example.com`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Origins {
     /// Every origin with `enforce`, as on AWS. Otherwise only localhost.
@@ -146,7 +148,7 @@ pub enum Origins {
 }
 
 impl From<Vec<String>> for Origins {
-    /// `*` stands for all.
+    /// Parses the flag's values. `*` allows every origin.
     fn from(origins: Vec<String>) -> Origins {
         if origins == ["auto"] {
             return Origins::Auto;
@@ -216,20 +218,20 @@ pub const CHECKPOINT_BYTES: u64 = 256 << 20;
 /// throttling error.
 #[derive(Clone, Copy, Debug)]
 pub struct Limits {
-    /// Open client connections; the next one waits in the listener's backlog.
+    /// The most open client connections. Further ones wait in the listener's backlog.
     pub connections: usize,
-    /// Requests in progress, excluding waiting long polls.
+    /// The most requests in progress, excluding waiting long polls.
     pub requests: usize,
-    /// Receives that wait for a message.
+    /// The most long polls that may wait for a message.
     pub polls: usize,
-    /// Bytes of a request body. The largest batch is 1 MiB of content, which escapes may triple.
+    /// The largest request body. The largest batch is 1 MiB of content, which escapes may triple.
     pub body_bytes: usize,
-    /// Bytes of a body that puts records to a stream: 10 MiB in Base64, with room for escapes.
+    /// The largest body that puts records to a stream: 10 MiB in Base64, with room for escapes.
     pub records_body_bytes: usize,
     /// How long a request may wait for a leader before it fails. The timeout is shorter if earlier
     /// requests found no leader.
     pub timeout: Duration,
-    /// Queues that have metrics of their own.
+    /// The most queues that have metrics of their own.
     pub queues_in_metrics: usize,
     /// Whether services publish metrics to CloudWatch.
     pub service_metrics: bool,

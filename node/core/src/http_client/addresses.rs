@@ -1,4 +1,7 @@
 //! Classifies IP addresses as public or not.
+//!
+//! Clients choose some URLs that a node calls, such as a subscription's endpoint. `connect.rs` uses
+//! this check to keep those calls out of private networks (server-side request forgery).
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
@@ -27,7 +30,7 @@ fn is_public_v4(address: Ipv4Addr) -> bool {
         // Shared address space (carrier-grade NAT).
         || (a == 100 && (64..128).contains(&b))
         || (a == 192 && b == 0 && c == 0)
-        // Benchmarks.
+        // Reserved for benchmarks.
         || (a == 198 && (18..20).contains(&b));
     !is_special
 }

@@ -1,4 +1,7 @@
-//! Connects to the host of a URL.
+//! The connector of the pooled HTTP clients: it resolves a URL's host, connects, and adds TLS.
+//!
+//! It replaces hyper's own connector for two reasons. It uses the `Net` trait, which the simulation
+//! implements. It also rejects private addresses, unless they are allowed.
 
 use std::io;
 use std::net::SocketAddr;
@@ -66,8 +69,8 @@ impl Connect {
         Ok(Link::new(Box::new(tls.connect(name, stream).await?)))
     }
 
-    /// Connects to an address that was checked. The name could resolve to another one a moment
-    /// later.
+    /// Resolves the host, and connects to an allowed address. Connecting by name would be unsafe,
+    /// because the name could resolve to another address after the check.
     async fn connect_to(&self, host: &str) -> io::Result<Box<dyn Stream>> {
         let found = self.net.resolve(host).await?;
         let is_allowed = |address: &&SocketAddr| self.allows_private || is_public(address.ip());

@@ -1,5 +1,7 @@
-//! One HTTP/1.1 connection, outside the pool. It has no retries and no timeout: the caller knows
-//! how long it may take.
+//! A single HTTP/1.1 connection, outside the pool.
+//!
+//! It is for callers that open the stream themselves, for example with their own TLS settings. It
+//! has no retries and no timeout, so the caller must set its own deadline.
 
 use anyhow::Context;
 use bytes::Bytes;
@@ -41,7 +43,7 @@ impl Connection {
 /// Reads a whole body.
 ///
 /// # Errors
-/// If it breaks off, or is longer than `bytes_max`.
+/// If the body breaks off, or is longer than `bytes_max`.
 pub async fn read_body(body: Incoming, bytes_max: usize) -> anyhow::Result<Bytes> {
     let body = Limited::new(body, bytes_max).collect().await;
     let body = body.map_err(|error| anyhow::anyhow!(error));

@@ -1,4 +1,7 @@
-//! Invokes functions through Lambda's Invoke API, at the endpoints that the operator has named.
+//! Invokes functions that run outside the cluster, at URLs that the operator has configured.
+//!
+//! Such a URL speaks the Invoke API, as a local function emulator does. This file maps a function's
+//! ARN to its URL, and limits the concurrent calls to each function.
 
 use std::collections::BTreeMap;
 use std::num::NonZeroU16;
@@ -21,7 +24,7 @@ const KIND: &str = "function:";
 pub struct Functions {
     /// URLs by function name. `None` is the default for all other functions.
     endpoints: BTreeMap<Option<String>, String>,
-    /// Limits by function name, likewise.
+    /// Concurrency limits by function name. `None` is the default.
     limits: BTreeMap<Option<String>, NonZeroU16>,
     /// Permits by function URL.
     running: Arc<Mutex<BTreeMap<String, Weak<Semaphore>>>>,
@@ -38,7 +41,7 @@ pub struct CallLimit {
 /// Lambda's `InvocationType`.
 #[derive(Clone, Copy, Debug)]
 pub enum Invocation {
-    /// Lambda only queues the event. Emulators run the function first.
+    /// The event is only queued. An emulator may run the function before it answers.
     Event,
     /// The answer is the function's result.
     RequestResponse(AnswerLimits),

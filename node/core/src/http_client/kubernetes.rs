@@ -1,5 +1,7 @@
-//! An in-pod client of the Kubernetes API server. It uses the pod's service account, and trusts
-//! only the Kubernetes cluster's CA.
+//! A minimal client of the Kubernetes API server, for processes that run in a pod.
+//!
+//! It gets, creates, patches and deletes JSON objects by path, with one connection per request. It
+//! authenticates with the pod's service account, and trusts only the Kubernetes cluster's CA.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -124,7 +126,7 @@ impl ApiServer {
             .with_context(|| format!("cannot delete {path} at the API server"))
     }
 
-    /// The status `done` means that the change was made before.
+    /// Sends a change. The status `already_done` counts as success, which makes retries safe.
     async fn change(&self, request: Builder, body: Bytes, done: StatusCode) -> anyhow::Result<()> {
         let request = request.header("content-type", "application/json");
         let answer = self.exchange(request, body).await?;
@@ -178,7 +180,7 @@ impl ApiServer {
     }
 }
 
-/// The body of a successful response.
+/// Returns the body of a successful response, or else the API server's message as an error.
 fn accepted(answer: Response<Bytes>) -> anyhow::Result<Bytes> {
     if answer.status().is_success() {
         return Ok(answer.into_body());

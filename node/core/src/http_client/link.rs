@@ -1,4 +1,7 @@
-//! Adapts a connection for hyper's pool.
+//! Adapts a `Stream` to the I/O traits that hyper's connection pool requires.
+//!
+//! The pool needs hyper's `Connection` trait, which Rust's orphan rule allows only on a local type.
+//! All methods delegate to the stream.
 
 use std::io;
 use std::pin::Pin;

@@ -1,10 +1,12 @@
-//! All outbound HTTP. Workers use [`Client`], which pools connections. Commands and status checks
-//! use a single [`Connection`], because they choose its TLS and must not have a request retried.
+//! All outbound HTTP. Workers use [`HttpClient`], which pools connections. Commands and status
+//! checks use a single [`HttpConnection`], because they choose its TLS and must not have a request
+//! retried.
 //!
-//! Anyone who may subscribe chooses where nodes connect to. So a node connects to public addresses
-//! only, unless its operator allows others, and it follows no redirect: AWS follows none either.
-//! No list of addresses could name all ways to the cluster's own ports, such as load balancers. So
-//! [`Client`] marks each request with [`OUTBOUND_HEADER`], and those ports reject it.
+//! Clients choose some of the URLs, such as a subscription's endpoint. So a node connects only to
+//! public addresses, unless its operator allows others. Like AWS, it follows no redirect. No list
+//! of addresses could cover every route to the cluster's own ports, such as load balancers. So
+//! [`HttpClient`] marks each request with [`OUTBOUND_HEADER`], and those ports reject such
+//! requests.
 
 use std::error::Error;
 use std::sync::Arc;
@@ -36,15 +38,15 @@ pub use functions::{CallLimit, Functions, Invocation};
 pub use kubernetes::ApiServer;
 pub use streaming::StreamingClient;
 
-/// Every request of a [`Client`] has this header. The peer port need not look for it, because it
-/// does not speak HTTP/1.1, and callers choose no URL of an HTTP/2 client.
+/// Every request of an [`HttpClient`] has this header. The peer port need not check for it, because
+/// that port does not speak HTTP/1.1, and callers choose no URL of an HTTP/2 client.
 pub const OUTBOUND_HEADER: http::HeaderName = http::HeaderName::from_static("x-millrace-outbound");
 /// How long an endpoint may take to answer, as on AWS.
 pub const TIMEOUT: Duration = Duration::from_secs(15);
 /// The pool's idle timeout, and its limit of idle connections per host.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(20);
 const IDLE_MAX: usize = 32;
-/// A longer response closes its connection.
+/// The default limit on a response's body. A longer body is dropped, and its connection closed.
 pub const ANSWER_BYTES_MAX: usize = 64 << 10;
 
 /// An HTTP client with a connection pool. Clones share the pool.
@@ -54,9 +56,7 @@ pub struct Client(Pool<Connect, Full<Bytes>>);
 /// An endpoint's response. It is untrusted: read it with [`api_wire::foreign`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// The status code.
     pub status: StatusCode,
-    /// The response headers.
     pub headers: HeaderMap,
     /// The body. Empty if it was too long or cut off.
     pub body: Bytes,
@@ -132,8 +132,8 @@ impl Client {
         self.send(uri, headers, authorization, body, limits).await
     }
 
-    /// Sends a POST as SNS does: first without the URL's credentials, and again with them if the
-    /// endpoint answers with a Basic or Digest challenge.
+    /// Sends a POST without the URL's credentials. Repeats it with them if the endpoint answers
+    /// with a Basic or Digest challenge. AWS's SNS, for example, behaves this way.
     ///
     /// # Errors
     /// If there is no response, with a human-readable reason.
@@ -198,8 +198,8 @@ impl Client {
         answered.await.unwrap_or_else(|_| too_late())
     }
 
-    /// Not part of `exchange`: an async function is compiled in each crate that awaits it, and
-    /// would take all of hyper's client along.
+    /// Starts a request. This is separate from `exchange` because an async function is compiled in
+    /// each crate that awaits it, together with all of hyper's client.
     #[inline(never)]
     fn start(&self, mut request: Request<Full<Bytes>>) -> ResponseFuture {
         request.headers_mut().insert(OUTBOUND_HEADER, HeaderValue::from_static("1"));

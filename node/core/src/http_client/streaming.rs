@@ -1,4 +1,7 @@
-//! A client for bodies of any size, to a server that the operator has chosen.
+//! An HTTP client that streams request and response bodies of any size.
+//!
+//! The ordinary client holds whole bodies in memory, which does not suit large objects. This one
+//! may connect to private addresses, so use it only for servers that the operator has chosen.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,4 +1,7 @@
-//! The gauges that this node reports. Only changes are stored, so a steady gauge costs no work.
+//! The gauges that this node reports for its resources, such as the length of a queue.
+//!
+//! Services report values once per *tick*, which is one round of sampling. At the end of a tick,
+//! only the values that changed are passed on. So a steady gauge causes no writes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,11 +15,11 @@ use super::Metric;
 pub enum Reading {
     /// A plain value.
     Number(u64),
-    /// The seconds that have passed since this time.
+    /// The seconds since this time. The value grows without being reported again.
     Age(Millis),
 }
 
-/// All gauges of one resource. A gauge that is left out has no point.
+/// All gauges of one resource. A gauge that is left out has no data point.
 pub type Readings = Vec<(Metric, Reading)>;
 
 /// A gauge's new value, or `None` if it has ended.
@@ -26,7 +29,7 @@ pub type Change = (ResourceKey, Metric, Option<Reading>);
 #[derive(Default)]
 pub struct Gauges {
     current: BTreeMap<ResourceKey, Readings>,
-    /// The readings at the last tick, of the resources that were reported since.
+    /// The previous tick's readings, for each resource that has been reported since.
     before: BTreeMap<ResourceKey, Readings>,
     /// The resources whose readings end with this tick.
     ending: BTreeSet<ResourceKey>,
@@ -53,7 +56,7 @@ impl Gauges {
         self.current.is_empty()
     }
 
-    /// Makes this tick's changes start from nothing, for a reader that has lost track.
+    /// Makes this tick report every gauge as changed, for a reader that has lost its state.
     pub async fn repeat_all(&mut self) {
         self.before.clear();
         for resource in self.current.keys() {
@@ -62,7 +65,7 @@ impl Gauges {
         }
     }
 
-    /// Ends a tick, and returns how it differs from the one before.
+    /// Ends a tick, and returns the changes since the previous tick.
     pub async fn end_tick(&mut self) -> Vec<Change> {
         let mut changes = Vec::new();
         for (resource, before) in std::mem::take(&mut self.before) {

@@ -1,7 +1,9 @@
-//! Measurements of resources, for CloudWatch's `AWS/` namespaces.
+//! Per-resource measurements that clients can read, in namespaces such as `AWS/SQS`.
 //!
-//! A service records events in [`Meters`], and reports [`Gauges`] when it is asked. The CloudWatch
-//! service stores both every 10 seconds. Prometheus' metrics are separate: see `metrics`.
+//! A service records events in [`Meters`], and reports [`Gauges`] when it is sampled. Events are
+//! summed in memory, in a stripe for each thread, so that recording is cheap on the path of a
+//! request. The service that stores metrics takes both every 10 seconds. The operator's Prometheus
+//! metrics are separate: see `metrics`.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,17 +17,17 @@ mod gauges;
 
 pub use gauges::{Change, Gauges, Reading, Readings};
 
-/// Threads share a lock only if there are more of them than this.
+/// The number of separately locked maps. Threads share one only if there are more threads.
 const STRIPES: usize = 64;
 /// The most resources that one thread records between two flushes.
 const RESOURCES_MAX: usize = 50_000;
-/// The seconds that a rate looks back.
+/// The window over which a rate is averaged, in seconds.
 const RATE_SPAN_S: f64 = 10.0;
 
 /// A service's namespace.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Namespace {
-    /// Such as `AWS/SQS`.
+    /// The namespace's name, such as `AWS/SQS`.
     pub name: &'static str,
     /// The dimension that holds the resource's name, such as `QueueName`.
     pub dimension: &'static str,
@@ -51,11 +53,10 @@ impl Namespace {
 /// A metric that every resource of a service may have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Metric {
-    /// AWS's name.
+    /// The metric's name on AWS.
     pub name: &'static str,
-    /// AWS's unit.
+    /// The metric's unit on AWS, such as `Count`.
     pub unit: &'static str,
-    /// Its namespace.
     pub namespace: &'static Namespace,
 }
 
@@ -70,16 +71,12 @@ pub enum Part {
     Named(&'static str, Arc<str>),
 }
 
-/// The statistics of one or more values.
+/// The count, sum, minimum and maximum of one or more values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tally {
-    /// The number of values.
     pub count: u64,
-    /// Their sum.
     pub sum: u64,
-    /// The smallest.
     pub min: u64,
-    /// The largest.
     pub max: u64,
 }
 
@@ -89,7 +86,7 @@ impl Tally {
         values.into_iter().map(Tally::from).reduce(Tally::plus)
     }
 
-    /// The statistics of both.
+    /// Combines two tallies.
     pub fn plus(self, other: Tally) -> Tally {
         Tally {
             count: self.count + other.count,
@@ -130,11 +127,11 @@ pub struct Meters {
     last: Arc<Mutex<Option<Flush>>>,
 }
 
-/// The events that were taken last. They are kept for rates.
+/// The events that the last flush took. They are kept to compute rates.
 #[derive(Clone)]
 struct Flush {
     at: Instant,
-    /// The seconds since the flush before.
+    /// The seconds between this flush and the previous one.
     span_s: f64,
     events: Arc<BTreeMap<ResourceKey, Events>>,
 }
@@ -142,16 +139,16 @@ struct Flush {
 /// How fast a [`Tally`] grows, per second.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Rate {
-    /// The number of values.
+    /// Values per second.
     pub count: f64,
-    /// Their sum.
+    /// The growth of the values' sum per second.
     pub sum: f64,
 }
 
 /// The rates of one resource, by part and metric name.
 pub type Rates = BTreeMap<(Part, &'static str), Rate>;
 
-/// Aligned, so that threads share no cache line.
+/// One thread's events. The alignment keeps threads from sharing a cache line.
 #[derive(Default)]
 #[repr(align(64))]
 struct Stripe(Mutex<BTreeMap<ResourceKey, Events>>);

@@ -1,3 +1,6 @@
+//! Tests that each event is flushed exactly once, that only changed gauges are passed on, and that
+//! rates stay correct across a flush.
+//!
 use super::*;
 
 const QUEUES: Namespace = Namespace { name: "AWS/SQS", dimension: "QueueName" };

@@ -1,5 +1,7 @@
-//! Metric declarations. Kind and labels are part of a metric's type, so a mismatched value does not
-//! compile.
+//! Declares Prometheus metrics as typed statics, with `declare_metrics!`.
+//!
+//! A metric's kind and its number of labels are part of its type. So adding a value of the wrong
+//! kind to a page, or omitting a label, does not compile.
 
 use std::marker::PhantomData;
 
@@ -8,11 +10,8 @@ use std::marker::PhantomData;
 pub struct Declaration {
     /// The full name, with unit and suffix.
     pub name: &'static str,
-    /// The metric type.
     pub kind: Kind,
-    /// The unit of its values.
     pub unit: Unit,
-    /// The names of its labels.
     pub labels: &'static [&'static str],
     /// The help text, in full sentences.
     pub help: &'static str,
@@ -34,21 +33,18 @@ pub enum Kind {
 pub enum Unit {
     /// A plain count.
     One,
-    /// Seconds.
     Seconds,
-    /// Bytes.
     Bytes,
 }
 
 /// A metric of kind `K` (one of the types below) with `LABELS` labels.
 pub struct Metric<K, const LABELS: usize> {
-    /// Its name, labels and help.
     pub declaration: Declaration,
     kind: PhantomData<K>,
 }
 
 impl<K, const LABELS: usize> Metric<K, LABELS> {
-    /// For [`declare_metrics!`](crate::declare_metrics), which derives both parameters.
+    /// Only [`declare_metrics!`](crate::declare_metrics) calls this. It derives both parameters.
     pub const fn new(declaration: Declaration) -> Metric<K, LABELS> {
         let kind = PhantomData;
         Metric { declaration, kind }

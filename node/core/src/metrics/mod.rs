@@ -1,5 +1,7 @@
-//! How metrics are declared and written. Each crate declares its own with [`declare_metrics!`]:
-//! name, kind, unit, labels and help. A scrape has each crate add its values to a [`Page`].
+//! The Prometheus metrics that a node serves to its operator.
+//!
+//! Each crate declares its own with [`declare_metrics!`]: name, kind, unit, labels and help. On a
+//! scrape, each crate adds its current values to a [`MetricsPage`].
 //!
 //! Names follow Prometheus' conventions: base units, and `_total` for counters. Values can be
 //! summed over nodes unless the help says otherwise: only the leader reports a queue or a group.

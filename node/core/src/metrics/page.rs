@@ -1,4 +1,7 @@
-//! Collects the values of declared metrics and renders them as OpenMetrics text.
+//! The response to one Prometheus scrape.
+//!
+//! A node keeps no registry of live metrics. Each scrape creates a page, every component adds its
+//! current values, and the page is rendered as OpenMetrics text in the order of declaration.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -162,7 +165,7 @@ impl Collector for Page {
                 Unit::Seconds => (Some(OpenMetricsUnit::Seconds), "_seconds"),
                 Unit::Bytes => (Some(OpenMetricsUnit::Bytes), "_bytes"),
             };
-            // The encoder adds both.
+            // The encoder appends the unit and `_total` itself.
             let stem = declaration.name.strip_suffix(suffix).unwrap_or(declaration.name);
             let stem = stem.strip_suffix(unit_suffix).unwrap_or(stem);
             let mut metric =
@@ -261,7 +264,7 @@ mod tests {
              millrace_wal_sync_duration_seconds_bucket{le=\"0.001\"} 2\n\
              millrace_wal_sync_duration_seconds_bucket{le=\"0.002\"} 2\n\
              millrace_wal_sync_duration_seconds_bucket{le=\"+Inf\"} 3\n",
-            // One without a value.
+            // A metric without a value is still listed.
             "# TYPE process_open_fds gauge\n#",
         ] {
             assert!(text.contains(expected), "no {expected} in {text}");

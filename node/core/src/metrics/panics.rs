@@ -1,4 +1,7 @@
-//! Panics of workers that the frame has contained.
+//! Counts the panics of background workers.
+//!
+//! A worker's panic does not stop the node (`workers/frame/guard.rs`), so an operator needs a
+//! metric to notice it.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -24,7 +27,7 @@ impl Panics {
         Panics { counts, journal }
     }
 
-    /// A worker's counter. It is shown from now on, so that an alert sees its first increase.
+    /// A worker's counter. It is exported from now on, so that an alert sees its first increase.
     pub fn of(&self, worker: &'static str) -> Arc<AtomicU64> {
         self.counts.lock().entry(worker).or_default().clone()
     }

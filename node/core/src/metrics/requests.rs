@@ -1,4 +1,5 @@
-//! Request metrics: counts, outcomes and durations.
+//! The Prometheus metrics of API requests: counts, outcomes and durations by operation. The
+//! frontend updates them for every request, so they must be cheap.
 //!
 //! A request costs one lookup among a few dozen operations and four atomic additions. Only failures
 //! take an extra lock.
@@ -23,9 +24,9 @@ const KINDS_MAX: usize = 128;
 /// The label for everything beyond the limit.
 const OTHER: &str = "Other";
 
-/// From 50 us to 26 s.
+/// Request durations, in buckets from 50 µs to 26 s.
 type Durations = Histogram<50_000, 21>;
-/// From 1 ms to 33 s.
+/// Long-poll waits, in buckets from 1 ms to 33 s.
 type Waits = Histogram<1_000_000, 17>;
 
 /// The metrics that are updated as requests happen. All others are read at scrape time.
@@ -43,7 +44,7 @@ pub struct Requests {
 #[derive(Default)]
 struct Operation {
     durations: Durations,
-    /// Successes with the usual status.
+    /// Successes with status 200. They are the common case, and need no lock.
     succeeded: AtomicU64,
     /// All other outcomes, by status and code.
     others: Mutex<BTreeMap<(u16, &'static str), u64>>,
@@ -103,7 +104,7 @@ impl Requests {
         self.rejected.fetch_add(1, Ordering::Relaxed);
     }
 
-    /// A client's connection opened or closed.
+    /// Adjusts the number of open client connections.
     pub(crate) fn connections_changed(&self, by: i64) {
         self.connections.fetch_add(by, Ordering::Relaxed);
     }

@@ -1,6 +1,8 @@
-//! Data keys in memory. A cached key stands for a decision of KMS, so it serves only the principal
-//! that asked, and only until a key or an alias changes. A user whose policies change gets a new
-//! `Identity`, and with it other entries.
+//! Caches data keys in memory, so that not every message needs a call to KMS.
+//!
+//! A cached key implies that KMS allowed its use. So an entry serves only the principal that
+//! requested it, and only until a key or an alias changes. A user whose policies change gets a new
+//! `Identity`, and therefore new entries.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -26,11 +28,11 @@ struct Entries<K> {
 struct Entry<K> {
     key: Arc<K>,
     added: Instant,
-    /// Keeps the address in the entry's name from being reused.
+    /// The entry's name contains this identity's address. Holding it keeps the address from reuse.
     _holder: Option<Arc<Identity>>,
 }
 
-/// Names an entry.
+/// The key of a cache entry, with the version of the KMS keys at the time of the lookup.
 pub(super) struct Slot<'a> {
     keys_version: TypesVersion,
     holder: Option<&'a Arc<Identity>>,
@@ -38,7 +40,7 @@ pub(super) struct Slot<'a> {
 }
 
 impl<'a> Slot<'a> {
-    /// `keys_version` must be read before KMS is asked. No holder means the cluster itself.
+    /// `keys_version` must be read before KMS is called. No holder means the cluster itself.
     pub(super) fn new(
         keys_version: TypesVersion,
         holder: Option<&'a Arc<Identity>>,

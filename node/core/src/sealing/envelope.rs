@@ -1,11 +1,13 @@
-//! The stored form of a sealed body. Numbers are little-endian.
+//! The envelope: the stored form of a body that is encrypted with AES-256-GCM under a data key.
+//! Numbers are little-endian.
 //!
 //! ```text
 //! marker (2) | overhead (2) | key ARN | resource ARN | wrapped data key | counter (8) | text | tag
 //! ```
 //!
-//! Each ARN follows its length (2). All before the counter is the header, which is authenticated.
-//! So an envelope names all that is needed to open it, also after it has moved to another queue.
+//! Each ARN is preceded by its length (2). Everything before the counter is the header, which is
+//! authenticated. An envelope thus names everything needed to decrypt it, even after it has moved
+//! to another resource.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -84,7 +86,7 @@ impl<'a> Envelope<'a> {
         Some(Envelope { header, key_arn, resource, wrapped, counter: *counter, text_and_tag })
     }
 
-    /// The body, unless the envelope was changed.
+    /// Decrypts the body. Returns `None` if the envelope was altered, or the key is wrong.
     pub(super) fn open(&self, cipher: &LessSafeKey) -> Option<Bytes> {
         let mut body = self.text_and_tag.to_vec();
         let opened = cipher.open_in_place(nonce(self.counter), Aad::from(self.header), &mut body);

@@ -1,7 +1,8 @@
-//! Encrypts the bodies of queues, topics and streams under data keys from KMS.
+//! Server-side encryption of bodies, such as a queue's messages, under data keys from KMS.
 //!
-//! A node seals a body before it proposes it, and opens it after it has read it. Logs, state
-//! machines and peers see only envelopes, so an unusable key cannot look like damage to them.
+//! A node *seals* (encrypts) a body before it proposes it, and *opens* (decrypts) it after reading
+//! it. Logs, state machines and peers see only the encrypted envelopes, so an unusable key cannot
+//! look like damage to them.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -23,7 +24,8 @@ use cache::{Cache, Slot};
 use envelope::Envelope;
 pub use envelope::{SealingKey, is_envelope};
 
-/// How long a data key is reused, unless a queue says otherwise. It is the same on AWS.
+/// How long a data key is reused, unless its resource sets another period. AWS has the same
+/// default.
 const REUSE: Duration = Duration::from_secs(300);
 
 /// The KMS key of a resource.
@@ -49,8 +51,8 @@ impl Encryption {
     }
 }
 
-/// A node's data keys. In all methods, no requester means the cluster itself, to which a key's
-/// state applies but not its policy.
+/// Seals and opens bodies, and caches the node's data keys. In all methods, no requester means the
+/// cluster itself. A key's state then applies, but not its policy.
 pub struct Sealer {
     kms: KmsHandle,
     catalog: Arc<CatalogView>,
@@ -136,7 +138,7 @@ impl Sealer {
     }
 }
 
-/// A data key, or why it cannot be had.
+/// A decrypted data key, or the error from KMS.
 type Unwrapped = Result<Arc<LessSafeKey>, KeyError>;
 
 /// Opens envelopes for one requester. It keeps KMS's last answer, so it must be short-lived.
@@ -144,7 +146,7 @@ pub struct Opener<'a> {
     sealer: &'a Sealer,
     requester: Option<&'a Requester>,
     reuse: Duration,
-    /// The last envelope's header and key. Neighbours mostly share them.
+    /// The last envelope's header and key. Consecutive envelopes usually share them.
     last: Option<(Vec<u8>, Unwrapped)>,
 }
 
@@ -152,7 +154,7 @@ impl Opener<'_> {
     /// Replaces an envelope with its body.
     ///
     /// # Errors
-    /// If the requester cannot use its key. It then stays as it is.
+    /// If the requester cannot use the envelope's key. `sealed` is then unchanged.
     pub async fn open(&mut self, sealed: &mut Bytes) -> Result<(), KeyError> {
         let invalid = |key: &str| KeyError::InvalidCiphertext(key.to_owned());
         let envelope = Envelope::parse(sealed).ok_or_else(|| invalid("any key"))?;

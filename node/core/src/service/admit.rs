@@ -1,4 +1,8 @@
-//! Counts an authenticated call towards its account, or throttles it.
+//! Applies an account's limits to a call, after authentication and before the handler.
+//!
+//! The limits keep one account from using up a node. They are defined in `admission`. This file
+//! decides which account pays for a call, and turns a rejection into the service's throttling
+//! error.
 
 use std::time::Duration;
 
@@ -10,13 +14,14 @@ use super::{Call, Service, Services};
 use crate::access::{Principal, Requester};
 use crate::admission::{Throttled, Turn};
 
-/// An account that calls too often gets its error after this time. An immediate one would cost the
-/// node nearly as much as the call, and a flood would only come faster.
+/// The delay before the error for an account that exceeds its call rate. An immediate error would
+/// cost the node nearly as much as the call, and the client would only send faster.
 const THROTTLE_PAUSE: Duration = Duration::from_millis(250);
 
 impl Services {
-    /// Moves the connection and the body to the caller's account, and takes a turn of that account.
-    /// Unsigned calls share an account without an id, and their memory stays in the lobby.
+    /// Charges the connection and the body to the caller's account, and counts the call as in
+    /// progress there. Unsigned calls share the account with the empty id, and their memory stays
+    /// in the pool of unverified connections.
     ///
     /// # Errors
     /// The service's throttling error.

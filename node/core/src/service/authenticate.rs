@@ -1,4 +1,8 @@
-//! Finds out who sent a request, before its input is decoded.
+//! Authentication: finds out who sent a request, before its input is decoded.
+//!
+//! The access key is looked up among the root keys and in this node's replica of the catalog, and
+//! the signature is verified with its secret. The access mode decides whether a failure rejects the
+//! request, is only recorded, or is ignored. `authorize.rs` then checks what the caller may do.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -30,9 +34,9 @@ pub type Verify<'a> = &'a (dyn Fn(&str, u64) -> Result<(), AuthError> + Sync);
 /// How a request proves that its sender has the secret.
 #[derive(Clone, Copy)]
 pub(crate) enum Proof<'a> {
-    /// By Signature Version 4 over this body, as it was sent.
+    /// The request has a Signature Version 4 over this body, as it was sent.
     Body(&'a [u8]),
-    /// In a way that its service defines.
+    /// The service supplies its own verification.
     Custom(Verify<'a>),
 }
 
@@ -79,7 +83,7 @@ impl Services {
             return Ok((anonymous, Checks::Final));
         }
         access.enforce(self.reject(failure, call, &anonymous, request_id))?;
-        // Audit mode has recorded the request, and once is enough.
+        // Audit mode has recorded this request as denied, so later checks need not record it again.
         Ok((requester, Checks::Skipped))
     }
 
@@ -156,8 +160,8 @@ impl Services {
         verified.await.is_some()
     }
 
-    /// Looks up the caller's access key. One that looks like IAM's may just have been created
-    /// through another node, so it is unknown only after this node has caught up.
+    /// Looks up the caller's access key. A key in IAM's format may just have been created through
+    /// another node. So it counts as unknown only after this node's catalog has caught up.
     pub(super) async fn look_up(
         &self,
         caller: &Caller,
@@ -173,13 +177,13 @@ impl Services {
         Ok(self.look_up_here(caller, head, true).0)
     }
 
-    /// Looks up an access key in the local catalog. Returns also whether the result is final.
+    /// Looks up an access key in the local catalog. Also returns whether the result is final.
     fn look_up_here(&self, caller: &Caller, head: &Parts, is_current: bool) -> (Arc<Lookup>, bool) {
         let access = &self.backend.access;
         let (id, region) =
             (caller.access_key.as_deref().unwrap_or_default(), caller.region.as_str());
         let token = Head::from(head).session_token();
-        // The stamp comes first: a change during the lookup must outdate its result.
+        // The versions are read first, so that a change during the lookup invalidates its result.
         let stamp = Stamp {
             catalog_version: self.backend.catalog.read(Catalog::version),
             root_version: access.root.version(),

@@ -1,8 +1,9 @@
 //! Checks a request's permissions, after its input is validated and before its handler runs.
 //!
-//! Checks read this node's replica of the catalog. A data-plane call that it allows costs no
-//! message. Every other call is checked after the replica has caught up. So no call is denied
-//! because of an old policy, and no management call is allowed by one.
+//! Checks read this node's replica of the catalog, which may be behind. A data-plane call that the
+//! replica allows proceeds without a network round trip. Every other call is checked after the
+//! replica has caught up. So a stale policy never denies a call, and never allows a management
+//! call.
 
 use std::sync::Arc;
 
@@ -24,7 +25,7 @@ use crate::access::{Denied, Keys, Mode, Principal, Target};
     note = "add a row to the service's `permissions!`"
 )]
 pub trait Permissions<I>: Sized {
-    /// Checks them. It may run twice, and must change nothing.
+    /// Checks the permissions. This may run twice for a request, and must change nothing.
     fn check(context: &Context<'_, Self>, input: &I) -> Result<(), ApiError>;
 }
 
@@ -54,7 +55,7 @@ macro_rules! permissions {
 /// How a request's checks behave.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Checks {
-    /// They all pass. Never so in enforce mode.
+    /// No denial is recorded or enforced. Enforce mode never uses this.
     Skipped,
     /// The catalog may be behind, so a denial is not recorded.
     Tentative,
@@ -71,7 +72,8 @@ impl Request<'_> {
     /// If the mode is enforce and the row fails.
     pub async fn check_permissions(&mut self, check: Check<'_>) -> Result<(), ApiError> {
         if self.backend.access.mode() != Mode::Enforce {
-            // The row records denials and names the resource. The handler reports other errors.
+            // The row runs only to record denials and to name the resource in the audit trail. The
+            // handler reports any other error.
             if self.checks == Checks::Final || self.management.is_some() {
                 drop(check(self));
             }
@@ -107,7 +109,7 @@ impl Request<'_> {
         Ok(())
     }
 
-    /// The action that is named like the operation, such as `iam:GetUser`.
+    /// The IAM action that has the operation's name, such as `iam:GetUser`.
     pub fn action(&self) -> String {
         [self.call.framing.service.signing_name, self.call.operation.0.name].join(":")
     }
@@ -131,8 +133,9 @@ impl Request<'_> {
         }
     }
 
-    /// Whether the caller is the root of the account that owns the input's resource. It may always
-    /// replace the resource's policy, or a careless `Deny` would lock everyone out for good.
+    /// Whether the caller is the root of the account that owns the input's resource. That root may
+    /// always replace the resource's policy, or a careless `Deny` would lock everyone out
+    /// permanently.
     pub fn is_root_of(&self, input: &impl Input) -> bool {
         let owner = input.resource(&self.call.caller).map(|arn| arn.account);
         matches!(self.requester.identity.principal, Principal::Root { .. })
@@ -143,7 +146,7 @@ impl Request<'_> {
     pub fn authorize_arn(&self, action: &str, arn: Arn<'_>, keys: &Keys) -> Result<(), ApiError> {
         match self.target(arn) {
             Some(target) => self.authorize(action, &target, keys),
-            // It may just have been created, with a policy that denies the action.
+            // The resource may just have been created, with a policy that denies the action.
             None if self.checks == Checks::Tentative => Err(error::service_unavailable()),
             None => self.authorize(action, &Target::named(arn), keys),
         }

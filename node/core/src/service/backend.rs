@@ -1,4 +1,7 @@
-//! The parts of a node that services use.
+//! The handles through which a service reaches the rest of its node.
+//!
+//! The node builds one [`Backend`] at startup, and gives it to every service. Handlers get it with
+//! their request, and workers keep a clone.
 
 use std::any::Any;
 use std::sync::Arc;
@@ -22,7 +25,7 @@ use crate::sealing::Sealer;
 /// Access to the cluster for handlers and workers.
 #[derive(Clone)]
 pub struct Backend {
-    /// The outside world.
+    /// The clock, network, disk and randomness. The simulation replaces them.
     pub env: Env,
     /// This node's history of events.
     pub journal: Journal,
@@ -30,19 +33,19 @@ pub struct Backend {
     pub access: Arc<Access>,
     /// Encrypts and decrypts bodies under KMS keys.
     pub sealer: Arc<Sealer>,
-    /// The resources that exist.
+    /// This node's view of the catalog, which records the resources that exist.
     pub catalog: Arc<CatalogView>,
     /// Data keys from KMS.
     pub kms: KmsHandle,
     /// Hands messages to the resources of other services.
     pub destinations: Destinations,
-    /// Sums events for CloudWatch.
+    /// Sums the events behind per-resource metrics.
     pub meters: Meters,
     /// Routes commands to leaders.
     pub router: Arc<Router>,
     /// This node's replicas.
     pub groups: Arc<Groups>,
-    /// The receives that wait on this node.
+    /// The long polls that wait on this node.
     pub polls: Arc<Polls>,
     /// Bounds on what clients may use.
     pub limits: Limits,

@@ -1,5 +1,8 @@
-//! Commands that an operation sends on behalf of its call, to the catalog and to a resource's
-//! partitions.
+//! Lets a handler send commands to the catalog and to a resource's partitions.
+//!
+//! These methods wrap the router with the rules that all services share. They add the request's
+//! idempotency key and the quotas to catalog commands. They turn routing failures and exceeded
+//! limits into the calling service's errors.
 
 use std::fmt::Debug;
 use std::sync::Arc;
@@ -22,8 +25,8 @@ use super::admit::is_root_in_iam;
 use crate::routing::catalog::{Partition, Resource, View};
 use crate::routing::router::{Command, RouteError};
 
-/// Operations with these prefixes delete a resource or revoke access. They may note that in a
-/// record.
+/// Operations with these prefixes delete a resource or revoke access. They must work when the
+/// catalog is full, even if they add data to a record.
 const REMOVALS: [&str; 8] = [
     "Delete",
     "Deregister",
@@ -36,7 +39,7 @@ const REMOVALS: [&str; 8] = [
 ];
 
 impl Request<'_> {
-    /// A resource, if it exists.
+    /// Looks up a resource in the catalog. Returns `None` if it does not exist.
     pub async fn resource<R: Resource>(
         &self,
         key: &ResourceKey,
@@ -46,7 +49,7 @@ impl Request<'_> {
         found.map_err(|_| error::service_unavailable())
     }
 
-    /// Returns when the local catalog has everything that was acknowledged before the call.
+    /// Waits until the local catalog has every change that was acknowledged before this call.
     pub async fn catch_up(&self) -> Result<(), ApiError> {
         let (catalog, timeout) = (&self.backend.catalog, self.backend.limits.timeout);
         let caught_up = catalog.catch_up(timeout).await;
@@ -58,8 +61,8 @@ impl Request<'_> {
         self.catalog_answer_to(self.invocation.clone(), op).await
     }
 
-    /// Like `catalog_answer`, but with a different idempotency key, because the catalog also
-    /// remembers rejections.
+    /// Like `catalog_answer`, but with the given idempotency key. A further command needs its own
+    /// key, because the catalog remembers the answer for each key, even a rejection.
     pub async fn catalog_answer_to(
         &self,
         invocation: Bytes,
@@ -68,7 +71,7 @@ impl Request<'_> {
         op.set_quotas(|quota| self.backend.limits.quotas.limit(quota));
         let key = op.resource().cloned().unwrap_or_default();
         if let CatalogOp::CreateResource(create) = &op {
-            // Buckets have one namespace for all regions.
+            // A resource with a global name, such as a bucket, has its region in an attribute.
             let of_bucket = create.complete.get("Region").filter(|_| key.region.is_empty());
             self.check_region(of_bucket.unwrap_or(&key.region))?;
         }
@@ -165,8 +168,9 @@ impl Request<'_> {
             && catalog.read(|c| c.group(group).is_none())
     }
 
-    /// The answer about the resource `key`, unless it says that a bound would be exceeded. Every
-    /// command to the catalog passes here, so handlers need no code for record sizes and quotas.
+    /// Turns a rejection for a record size or a quota into the service's error, and passes other
+    /// answers through. Every catalog command of a handler passes here, so handlers need no such
+    /// code.
     fn within_bounds(
         &self,
         key: &ResourceKey,
@@ -233,7 +237,7 @@ impl Request<'_> {
     }
 }
 
-/// The error for a reply of the wrong kind.
+/// Logs a reply of the wrong kind, and returns an internal failure for the client.
 pub fn unexpected_reply(answer: &dyn Debug) -> ApiError {
     tracing::error!(?answer, "unexpected reply to a command");
     error::internal_failure()

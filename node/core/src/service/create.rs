@@ -1,4 +1,7 @@
-//! Creates resources whose names may still be taken by one that was deleted.
+//! Creates a resource whose name may still be reserved by a deleted one.
+//!
+//! The catalog keeps a deleted resource's name until its replicas can no longer act. A client that
+//! deletes and recreates a resource should not see that, so the create waits and retries.
 
 use api_wire::error::{self, ApiError};
 use bytes::Bytes;
@@ -11,9 +14,9 @@ use tokio::time::Instant;
 use super::client::unexpected_reply;
 use super::{Request, fresh_invocation};
 
-/// Creates a resource once its name is free. A deleted resource's name is free as soon as its
-/// replicas can no longer act. `differs` is the error if a different resource has that name, and
-/// `missing` if its parent does not exist.
+/// Creates a resource once its name is free, or fails at the request's timeout. `differs` is the
+/// error if a different resource has that name. `missing` is the error if the parent does not
+/// exist.
 pub async fn create_once_free(
     request: &Request<'_>,
     mut invocation: Bytes,
@@ -34,7 +37,8 @@ pub async fn create_once_free(
             CatalogAnswer::Resource(record) => return Ok(record),
             CatalogAnswer::Rejected(rejection) => match rejection.reason() {
                 RejectionReason::ResourceDiffers => return Err(differs()),
-                // This node has not heard of the deletion, or an earlier attempt was rejected.
+                // This node has not applied the deletion yet, or the catalog remembers an earlier
+                // attempt's rejection.
                 RejectionReason::DeletedRecently if Instant::now() < until => {
                     request.catch_up().await?;
                     invocation = fresh_invocation(&request.backend.env);

@@ -1,7 +1,8 @@
 //! Hands messages from one service's worker to a resource of another service.
 //!
-//! S3 sends to topics, topics send to delivery streams, and those write to S3. Their crates cannot
-//! depend on each other in a circle, so they meet here.
+//! For example, buckets send events to topics, topics send to delivery streams, and those write to
+//! buckets. Crates cannot depend on each other in a cycle, so a sender names only an ARN, and this
+//! module finds the service. Messages are numbered, so a retried transfer adds no duplicates.
 
 use std::sync::{Arc, OnceLock, Weak};
 
@@ -20,7 +21,7 @@ use crate::routing::router::RouteError;
 pub struct Transfer<'a> {
     /// The principal that needs the permissions.
     pub sender: &'a Requester,
-    /// The resource.
+    /// The destination resource.
     pub to: Arn<'a>,
     /// The partition's index. A retry must use the same one.
     pub partition: u64,
@@ -30,22 +31,22 @@ pub struct Transfer<'a> {
     pub ended_before: u64,
     /// The subject of messages for a topic.
     pub subject: &'a str,
-    /// The messages, by rising number. They must fit in one command.
+    /// The messages, in ascending order of number. They must fit in one command.
     pub messages: &'a [Numbered],
 }
 
 /// A message of a [`Transfer`].
 #[derive(Clone)]
 pub struct Numbered {
-    /// Rises with each message of its origin.
+    /// The sequence number, which increases with each message of the origin.
     pub number: u64,
-    /// The plain body.
+    /// The unencrypted body.
     pub body: Bytes,
     /// The X-Ray header, or empty.
     pub trace: String,
 }
 
-/// The number of messages that the resource rejected for their size or content.
+/// The future result of a transfer: how many messages were rejected for their size or content.
 pub type Accepting<'a> = BoxFuture<'a, Result<usize, TransferError>>;
 
 /// Why a whole transfer failed.

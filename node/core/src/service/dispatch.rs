@@ -1,4 +1,8 @@
 //! Dispatches a request to its handler, and turns the handler's result into a response.
+//!
+//! The `handlers!` macro generates the same steps for every operation: decode and validate the
+//! input, check permissions, run the handler, and encode the output. So a handler contains only the
+//! operation's own logic, and cannot skip a check.
 
 use std::ops::Deref;
 
@@ -32,9 +36,10 @@ pub trait Dispatch {
 /// }
 /// ```
 ///
-/// A handler is an `async fn(&Context<'_, Sts>, Input) -> Result<Output, ApiError>`. Its input has
-/// been validated, and the caller may use it. Each operation has a box of its own size: one future
-/// for all would be as large as the largest, and futures are copied before they run.
+/// A handler is an `async fn(&HandlerContext<'_, Sts>, Input) -> Result<Output, ApiError>`. Its
+/// input has been validated, and the caller has been authorized. Each operation's future is boxed
+/// separately. A single future for all would be as large as the largest, and futures are copied
+/// before they run.
 #[macro_export]
 macro_rules! handlers {
     ($service:ident serves $api:ident; $($operation:ident => $handler:path,)*) => {
@@ -98,7 +103,7 @@ impl<'a, S> Deref for Context<'a, S> {
 
 /// The result of a handler that succeeded.
 pub trait Output {
-    /// Encodes it in the request's protocol, which is one of those of `O`.
+    /// Encodes the output in the request's protocol, which is one of the protocols of `O`.
     fn into_response<O: Operation>(self, request: &Request<'_>) -> Response<Body>;
 }
 
@@ -127,7 +132,7 @@ impl Streamed {
         Streamed(response)
     }
 
-    /// Gives a response a body of `bytes` that is encoded from memory while it is sent.
+    /// Gives a response a body of `bytes` bytes, whose pieces are encoded while they are sent.
     pub fn pieces(
         mut response: Response<Body>,
         bytes: usize,

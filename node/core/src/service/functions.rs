@@ -1,6 +1,8 @@
-//! Lets other services invoke functions without depending on Lambda's crate.
+//! Lets a service invoke functions without depending on the crate of the service that runs them.
 //!
-//! A sender with numbered events uses a [`Transfer`](super::destinations::Transfer) instead.
+//! That service implements [`FunctionHost`], and callers reach it through [`Destinations`]. A
+//! sender with numbered events uses a [`MessageTransfer`](super::destinations::MessageTransfer)
+//! instead.
 
 use api_wire::error::{ApiError, service_unavailable};
 use bytes::Bytes;
@@ -12,7 +14,7 @@ use super::destinations::Destinations;
 use crate::access::Requester;
 use crate::http_client::{Answer, CallLimit, Invocation};
 
-/// What Lambda offers to other services. [`Destinations`] has the same methods.
+/// Implemented by the service that runs functions. [`Destinations`] has the same methods.
 pub trait FunctionHost: Sync {
     /// Finds a function in the local catalog, or else among the operator's URLs.
     fn locate(&self, backend: &Backend, arn: &str) -> Option<Location>;
@@ -27,9 +29,9 @@ pub trait FunctionHost: Sync {
 
 /// Where a function is defined.
 pub enum Location {
-    /// It was created with `CreateFunction`.
+    /// The function was created through the API, and is in the catalog.
     Catalog,
-    /// It is only a URL of `--lambda-endpoint`, and has no policy.
+    /// The function exists only as a URL in `--lambda-endpoint`, and has no policy.
     Url(Option<CallLimit>),
 }
 
@@ -63,7 +65,7 @@ pub enum CallError {
     /// The function's URL did not answer.
     #[error("{0}")]
     Unreachable(String),
-    /// Lambda rejected the call, or its outcome is unknown.
+    /// The function service rejected the call, or its outcome is unknown.
     #[error("{0}")]
     Lambda(ApiError),
 }

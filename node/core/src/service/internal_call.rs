@@ -1,8 +1,9 @@
 //! Runs an operation of another service in this process, as a given principal.
 //!
-//! The call takes a client's path from the handler's permissions onward. So policies, encryption,
-//! throttling and CloudWatch metrics apply. The edge's limits do not: the caller bounds the number
-//! of its calls and the bytes of their replies.
+//! This lets one service use another's public API without depending on its crate. The call takes a
+//! client's path from the permission check onward. So policies, encryption, the service's
+//! throttling and its metrics apply. The edge's limits do not: the caller must bound the number of
+//! its calls and the size of their replies.
 
 use api_wire::arn::Arn;
 use api_wire::error::{self, ApiError, ErrorSpec, Fault};
@@ -25,7 +26,6 @@ pub struct InternalCall<'a> {
     pub who: &'a Requester,
     /// The call is made in this resource's account and region.
     pub resource: Arn<'a>,
-    /// The operation and its input.
     pub input: CallInput<'a>,
     /// The idempotency key. A call with one is treated as a possible retry.
     pub key: Option<[u8; 16]>,
@@ -37,7 +37,6 @@ pub enum CallInput<'a> {
     Json {
         /// The value of `X-Amz-Target`, such as `AmazonSQS.ReceiveMessage`.
         target: &'a str,
-        /// The input.
         body: &'a Value,
     },
     /// The parameters of the query protocol, with `Action` and `Version`.
@@ -50,7 +49,6 @@ pub enum CallInput<'a> {
 pub struct CallError {
     /// The error's code in the query protocol.
     pub code: &'static str,
-    /// The error's message.
     pub message: String,
     is_transient: bool,
 }
@@ -64,7 +62,8 @@ impl Backend {
         self.call_with(internal, Extensions::new()).await
     }
 
-    /// Like `call`, with values that no client can send. The handler finds them in the head.
+    /// Like `call`, with values that no client can send. The handler finds them among the
+    /// extensions of the request's head.
     ///
     /// # Errors
     /// The operation's errors.

@@ -1,4 +1,7 @@
 //! Records management calls in the audit trail: those that change a resource or its settings.
+//!
+//! Every operation counts as one unless it is a read or its service lists it as a data-plane
+//! operation. So a new operation is audited without any code of its own.
 
 use std::fmt::Display;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -12,7 +15,7 @@ use super::{Call, Request};
 use crate::access::audit::AuditEvent;
 use crate::access::{Access, Requester};
 
-/// AWS names every operation that only reads with one of these verbs.
+/// An operation that starts with one of these verbs only reads.
 const READ_VERBS: [&str; 5] = ["Get", "List", "Describe", "Check", "Simulate"];
 
 /// A management call in progress. It is recorded when it is dropped, because a call can take
@@ -24,7 +27,7 @@ pub(crate) struct ManagementCall {
     requester: Requester,
     access_key_id: Option<String>,
     request_id: String,
-    /// The ARN. Unset if the input is invalid.
+    /// The resource's ARN. Unset if the input is invalid.
     resource: OnceLock<String>,
     is_denied: AtomicBool,
     /// The error's name in AWS's model.
@@ -35,7 +38,7 @@ impl ManagementCall {
     /// Returns `None` for data-plane calls and reads.
     pub(crate) fn begin(request: &Request<'_>) -> Option<Box<ManagementCall>> {
         let operation = request.call.operation.0.name;
-        // `Get…Token` issues credentials.
+        // `Get…Token` issues credentials, so it is not a read.
         let is_read = || {
             READ_VERBS.iter().any(|verb| operation.starts_with(verb))
                 && !operation.ends_with("Token")
@@ -68,7 +71,7 @@ impl ManagementCall {
 }
 
 impl Request<'_> {
-    /// Gives the audit trail the call's outcome.
+    /// Stores the call's outcome for its audit record.
     pub fn finish(&mut self, response: &Response<Body>) {
         if let Some(call) = &mut self.management {
             let error = response.extensions().get::<&'static ErrorSpec>();
@@ -79,7 +82,8 @@ impl Request<'_> {
 
 impl Drop for ManagementCall {
     fn drop(&mut self) {
-        // A failed unsigned call may have had no token, so it must not use up the budget of others.
+        // A denial has been recorded already. A failed unsigned call is skipped, so that callers
+        // without a token cannot use up the rate limit of those with one.
         if self.error.is_some() && (*self.is_denied.get_mut() || self.requester.account().is_none())
         {
             return;

@@ -1,9 +1,31 @@
 //! The interface between a node and its services.
 //!
-//! A service is a crate with a type that implements [`Service`]. It lists its operations with
-//! [`handlers!`](crate::handlers), and each handler gets a [`Context`]. The binary's [`Registry`]
-//! names all services. The interface has no generics and returns boxed futures, so a service's
-//! code is compiled once, in its own crate.
+//! All services need the same authentication, limits, audit trail and access to Raft groups. This
+//! module provides them once, so that a service contains only its operations. A service is a crate
+//! with a type that implements [`Service`]. The binary's [`Registry`] lists all services.
+//!
+//! A request passes through these steps:
+//!
+//! ```text
+//! edge             reads the body; the registry recognises the operation
+//! authenticate.rs  verifies the signature, and finds the caller
+//! admit.rs         applies the limits of the caller's account
+//! dispatch.rs      decodes and validates the input
+//! authorize.rs     checks the operation's row of `permissions!`
+//! the handler      sends commands to Raft groups (client.rs, create.rs, update.rs, tags.rs)
+//! management.rs    records the call in the audit trail, if it is a management call
+//! ```
+//!
+//! A service maps its operations to handlers with [`handlers!`](crate::handlers). Each handler gets
+//! a [`HandlerContext`]: the service's own state and the [`ServiceRequest`]. The request holds the
+//! caller, the node's [`Backend`], and the *invocation*. That is an idempotency key which stays the
+//! same when an SDK retries, so a state machine can apply the call only once.
+//!
+//! A service can reach another without depending on its crate. `destinations.rs` delivers messages,
+//! for example from a bucket to a topic. `internal_call.rs` runs another service's operation.
+//!
+//! [`Service`] has no generics and returns boxed futures, so a service's code is compiled once, in
+//! its own crate.
 
 use std::sync::Arc;
 
@@ -102,20 +124,20 @@ pub trait Service: std::any::Any + Dispatch + Send + Sync {
         client::unexpected_reply(&exceeded)
     }
 
-    /// Answers a request that is not an operation, if it is for this service. The edge asks
-    /// before it reads the body.
+    /// Answers a request that is not an API operation, if it is for this service. The edge calls
+    /// this before it reads the body.
     fn route<'a>(&'a self, _backend: &'a Backend, _head: &'a Parts) -> Option<Responding<'a>> {
         None
     }
 
-    /// Claims a request whose body the service reads itself, as a stream. The edge asks for every
-    /// request, so this must be cheap.
+    /// Claims a request whose body the service reads itself, as a stream. The edge calls this for
+    /// every request, so it must be cheap.
     fn streaming(&self, _head: &Parts) -> Option<&dyn StreamingService> {
         None
     }
 
     /// The command that gives `machine` the settings of its resource, if the resource belongs to
-    /// this service and the machine has older settings. Leaders ask before each batch.
+    /// this service and the machine has older settings. A leader calls this before each batch.
     fn newer_settings(
         &self,
         _catalog: &CatalogView,
@@ -125,8 +147,8 @@ pub trait Service: std::any::Any + Dispatch + Send + Sync {
         None
     }
 
-    /// Adds another service's messages to one of this service's resources, each once. It checks the
-    /// sender's permissions, and encrypts under the resource's key.
+    /// Adds another service's messages to one of this service's resources, without duplicates. The
+    /// implementation checks the sender's permissions, and encrypts under the resource's key.
     fn accept<'a>(&'a self, _backend: &'a Backend, _transfer: Transfer<'a>) -> Accepting<'a> {
         Box::pin(async { Err(TransferError::Missing) })
     }
@@ -140,8 +162,9 @@ pub trait Service: std::any::Any + Dispatch + Send + Sync {
     }
 
     /// Answers [`Router::call_service`](crate::routing::router::Router::call_service) for a group
-    /// that this node leads. `None` means that nothing was done, and the caller tries again. The
-    /// service bounds the calls that wait. `call_service_at` names the catalog, on any node.
+    /// that this node leads. `None` means that nothing was done, and the caller retries. The
+    /// service must bound the calls that wait. For `call_service_at`, the group is the catalog,
+    /// which this node need not lead.
     fn answer_node(
         &self,
         _group: GroupId,
@@ -150,8 +173,8 @@ pub trait Service: std::any::Any + Dispatch + Send + Sync {
         Box::pin(async { None })
     }
 
-    /// Reports gauges for CloudWatch, within a few seconds. Every node is asked every 10 seconds,
-    /// and only one should report each resource.
+    /// Reports the gauges of this service's resources, within a few seconds. This is called on
+    /// every node every 10 seconds, and only one node should report each resource.
     fn sample<'a>(&'a self, _backend: &'a Backend, _gauges: &'a mut Gauges) -> BoxFuture<'a, ()> {
         Box::pin(async {})
     }
@@ -162,7 +185,7 @@ pub trait Service: std::any::Any + Dispatch + Send + Sync {
     }
 }
 
-/// The services that a program has. Requests are recognised before any service has started.
+/// The list of a binary's services. It can recognise requests before any service has started.
 pub trait Registry: Send + Sync {
     /// Creates the services, once the node belongs to a cluster.
     fn start(&self, backend: &Backend) -> Vec<Box<dyn Service>>;
@@ -173,7 +196,7 @@ pub trait Registry: Send + Sync {
     /// Finds a request's operation and caller.
     ///
     /// # Errors
-    /// If it names no operation that is served, or its credentials are malformed.
+    /// If the request names no operation that is served, or its credentials are malformed.
     fn recognise(&self, head: &Parts, body: &Bytes) -> Result<Call, Rejected>;
 
     /// See [`protocol::framing_of`].
@@ -182,7 +205,7 @@ pub trait Registry: Send + Sync {
     /// See [`protocol::decompress`].
     ///
     /// # Errors
-    /// If the body cannot be decompressed, or is longer than `bytes_max` then.
+    /// If the body cannot be decompressed, or the result is longer than `bytes_max`.
     fn decompress(&self, head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Rejected>;
 
     /// See [`protocol::body_bytes_max`].
@@ -192,7 +215,7 @@ pub trait Registry: Send + Sync {
     fn puts_records(&self, head: &Parts) -> bool;
 }
 
-/// The running services of a node. They are always asked in the registry's order.
+/// The running services of a node. They are always called in the registry's order.
 pub struct Services {
     backend: Backend,
     registry: Arc<dyn Registry>,
@@ -200,7 +223,7 @@ pub struct Services {
 }
 
 impl Services {
-    /// Starts the registry's services, and lets them configure the catalog's resources.
+    /// Starts the registry's services, and connects the router and the catalog view to them.
     pub fn start(registry: Arc<dyn Registry>, backend: Backend) -> Arc<Services> {
         let all = registry.start(&backend);
         let services = Arc::new(Services { backend, registry, all });

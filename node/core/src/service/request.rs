@@ -1,4 +1,8 @@
-//! A request inside a service: its input, its caller and its idempotency key.
+//! A request as a service sees it: its input, its caller and its idempotency key.
+//!
+//! The key is called the *invocation*. SDKs send the same invocation id with each retry of a call,
+//! and the key is derived from that id. Commands carry the key, so a state machine can recognise a
+//! retry and repeat its first answer.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -16,7 +20,7 @@ use raft::env::{Env, Share};
 use super::{Backend, Checks, ManagementCall, Service, Services};
 use crate::access::{Mode, Principal, Requester};
 
-/// A receive with a larger body keeps its share of the budget while it waits.
+/// A long poll with a larger body keeps its share of the memory budget while it waits.
 const POLL_BYTES: usize = 4 << 10;
 
 /// An operation of any service.
@@ -41,17 +45,17 @@ pub struct Request<'a> {
     pub call: Call,
     /// The caller's identity.
     pub requester: Requester,
-    /// The request's head.
+    /// The HTTP method, URI and headers.
     pub head: &'a Parts,
-    /// The request's id.
+    /// The id that the response and the audit trail carry.
     pub request_id: &'a str,
     /// The idempotency key.
     pub invocation: Bytes,
     /// The time spent waiting for an event.
     pub waited: Waited,
-    /// The body's share of the budget.
+    /// The body's share of the port's memory budget.
     pub(crate) body: Share,
-    /// The target service.
+    /// The service that the request is for.
     pub(crate) addressee: &'a dyn Service,
     pub(crate) services: &'a Services,
     pub(crate) checks: Checks,
@@ -67,12 +71,12 @@ impl Request<'_> {
         self.backend.addresses.endpoint(self.head)
     }
 
-    /// Hashes the idempotency key with its caller. Otherwise a client could choose the
-    /// key of another call, or of a worker's command, and so suppress it or get its answer. Unknown
-    /// access keys keep the plain form, because their callers can claim any account.
+    /// Hashes the idempotency key with its caller. Otherwise a client could choose the key of
+    /// another call or of a worker's command, and so suppress that call or get its answer.
     ///
-    /// A known access key binds it to the principal, the URL and the body. Other callers have at
-    /// most an account.
+    /// With a known access key, the hash covers the principal, the operation, the URL and the body.
+    /// For other callers it covers only the account. Unless access is enforced, their key stays
+    /// unchanged, because they can claim any account.
     pub(crate) fn bind_invocation(&mut self) {
         if !self.requester.has_known_key && self.backend.access.mode() != Mode::Enforce {
             return;
@@ -139,8 +143,8 @@ impl Request<'_> {
             call.name_resource(&arn);
         }
         self.call.forget_body();
-        // Other inputs hold as much memory as their body, but are answered soon. The limit on polls
-        // bounds the memory of small waiting inputs.
+        // A small long poll releases its share, because the limit on polls bounds its memory. Other
+        // inputs keep theirs: they are as large as their body, but are answered soon.
         if self.addressee.may_wait(self.call.operation.0.name) && self.body.bytes() <= POLL_BYTES {
             self.body.release();
         }
@@ -174,7 +178,7 @@ pub(crate) fn invocation(id: [u8; 16], operation: &str, body: &[u8]) -> Bytes {
     Bytes::copy_from_slice(&key.to_le_bytes())
 }
 
-/// A key for a call that has none.
+/// A random idempotency key, for a call that has none.
 pub fn fresh_invocation(env: &Env) -> Bytes {
     let mut key = [0; 16];
     key[..8].copy_from_slice(&env.random.next_u64().to_le_bytes());

@@ -1,7 +1,8 @@
-//! Requests whose bodies are too large to hold, such as uploads to S3.
+//! The interface for requests whose bodies are too large to hold in memory, such as object uploads.
 //!
-//! The edge hands such a request to its service unread. The service finds the operation, and gets
-//! a [`Request`] only by authenticating the caller. It bounds the number of its own transfers.
+//! The edge hands such a request to its service unread. The service finds the operation, and gets a
+//! [`ServiceRequest`] only by authenticating the caller. The service must bound the number of its
+//! own transfers.
 
 use std::sync::OnceLock;
 
@@ -23,7 +24,8 @@ use crate::admission::Turn;
 /// See [`Service::streaming`](super::Service::streaming).
 pub trait StreamingService: Sync {
     /// Answers a request. `100 Continue` is sent when `body` is first polled. The body can be read
-    /// until the response's head is returned. For longer, see [`Arrival::keep_reading`].
+    /// until the response's head is returned. To read it longer, use
+    /// [`StreamingRequest::keep_reading`].
     fn answer<'a>(&'a self, arrival: &'a Arrival<'a>, body: ByteStream) -> Responding<'a>;
 }
 
@@ -33,13 +35,11 @@ pub type BodyReader =
 
 /// A request of which only the head has been read.
 pub struct Arrival<'a> {
-    /// The request's head.
     pub head: &'a Parts,
-    /// The request's id.
     pub request_id: &'a str,
     pub(crate) services: &'a Services,
     pub(crate) connection: &'a Connection,
-    /// Set once the caller is authenticated.
+    /// Counts the call towards its account. Set once the caller is authenticated.
     pub(crate) turn: OnceLock<Option<Turn>>,
     /// The operation's name in metrics.
     pub(crate) operation: OnceLock<&'static str>,
@@ -62,7 +62,8 @@ impl Arrival<'_> {
         *self.reader.lock() = Some(reader);
     }
 
-    /// An empty share of the port's budget, for the parts of the body that the service holds.
+    /// An empty share of the port's memory budget, for the parts of the body that the service
+    /// holds.
     pub fn share(&self) -> Share {
         match self.turn.get() {
             None if self.backend().access.mode() == Mode::Enforce => {

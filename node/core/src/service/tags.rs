@@ -34,7 +34,7 @@ impl Taggable {
         Box::pin(self.change(request, "tag", CatalogOp::TagResource(command)))
     }
 
-    /// Removes tags. It is no error if the resource lacks some of them.
+    /// Removes tags. Keys that the resource does not have are ignored.
     pub fn untag<'a>(
         self,
         request: &'a Request<'a>,
@@ -44,7 +44,7 @@ impl Taggable {
         Box::pin(self.change(request, "untag", CatalogOp::UntagResource(command)))
     }
 
-    /// The tags, with all changes that were acknowledged before the call.
+    /// Returns the tags, including all changes that were acknowledged before the call.
     pub fn list<'a>(self, request: &'a Request<'a>) -> BoxFuture<'a, Result<Tags, ApiError>> {
         Box::pin(async move {
             request.catch_up().await?;
@@ -53,7 +53,8 @@ impl Taggable {
         })
     }
 
-    /// Each `name` has an idempotency key of its own, so one call can both untag and tag.
+    /// Sends a command. Each `name` has its own idempotency key, so one call can both untag and
+    /// tag.
     async fn change(
         self,
         request: &Request<'_>,

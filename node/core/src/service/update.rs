@@ -1,8 +1,9 @@
-//! The read-modify-write of the catalog, which all services use.
+//! The read-modify-write loop for catalog records, with optimistic concurrency control.
 //!
-//! A plan reads the local catalog, and returns a command that names the versions that it read. The
-//! catalog rejects the command if one of them has changed. Then the plan runs again, until the
-//! request's timeout.
+//! A handler supplies a *plan*: a function that reads the local catalog and returns a command with
+//! the versions that it read. The catalog rejects the command if one of them has changed. The plan
+//! then runs again, until the request's timeout. All services share this loop, so they treat
+//! conflicts and SDK retries alike.
 
 use std::collections::BTreeMap;
 use std::future::ready;
@@ -23,7 +24,7 @@ use super::client::unexpected_reply;
 use super::{Backend, Request};
 use crate::routing::catalog::{Resource, View};
 
-/// The longest pauses after conflicts. The actual pause is a random part of that.
+/// The upper bounds of the pauses after conflicts. Each pause is a random fraction of its bound.
 const CONFLICT_PAUSE: Backoff = Backoff::new(Duration::from_millis(4), Duration::from_millis(200));
 
 /// The attributes of a resource, by name.
@@ -98,16 +99,16 @@ impl Request<'_> {
         self.commit(invocation, Box::new(move || plan().boxed()), Box::new(rejected))
     }
 
-    /// The record that [`Request::update_catalog`] returned to an earlier attempt of this call, as
-    /// far as the local catalog knows. A call that prepares its update with other writes asks
-    /// first.
+    /// The record that [`ServiceRequest::update_catalog`] returned to an earlier attempt of this
+    /// call, as far as the local catalog knows. A handler that makes other writes before its update
+    /// should check this first.
     pub fn earlier_update(&self) -> Option<ResourceRecord> {
         let invocation = self.invocation_for("update");
         self.backend.catalog.read(|c| c.remembered_record(&invocation))
     }
 
     /// Like [`Request::update_catalog`], but does not recognise retries, so a call may use it many
-    /// times. The plan must have no command once its change is applied, or its resource is
+    /// times. The plan must return no command once its change is applied, or its resource is
     /// deleted.
     pub fn update_catalog_idempotently<'a>(
         &'a self,
@@ -117,7 +118,7 @@ impl Request<'_> {
         self.commit(Bytes::new(), plan, Box::new(|why| unexpected_reply(why)))
     }
 
-    /// The loop. It has no generics, so that it is compiled once.
+    /// The retry loop behind all updates. It has no generics, so that it is compiled once.
     fn commit<'a>(
         &'a self,
         invocation: Bytes,
@@ -129,7 +130,8 @@ impl Request<'_> {
             loop {
                 self.catch_up().await?;
                 let planned = plan().await;
-                // This comes after the plan, which may have failed on an earlier attempt's change.
+                // This check precedes the plan's error, which an earlier attempt's change may have
+                // caused.
                 let catalog = &self.backend.catalog;
                 if let Some(first) = catalog.read(|c| c.remembered_record(&invocation)) {
                     return Ok(first);
@@ -153,14 +155,14 @@ impl Request<'_> {
     }
 }
 
-/// Whether the plan should run again. It can also judge a deletion, unless the catalog remembers
-/// that rejection under the idempotency key.
+/// Whether the plan should run again. After a deletion it runs again only without an idempotency
+/// key, because the catalog would repeat that rejection for the same key.
 fn is_conflict(why: &CatalogRejection, invocation: &[u8]) -> bool {
     why.reason() == RejectionReason::ResourceChanged
         || (why.reason() == RejectionReason::NoSuchResource && invocation.is_empty())
 }
 
-/// Paces the attempts at one change: random pauses that grow, until the timeout of requests.
+/// Paces the attempts at one change with growing random pauses, until the request's timeout.
 pub struct ConflictPauses<'a> {
     backend: &'a Backend,
     until: Instant,
@@ -174,7 +176,7 @@ impl<'a> ConflictPauses<'a> {
         ConflictPauses { backend, until, longest: Duration::ZERO }
     }
 
-    /// Pauses after a conflict. Returns false at once if the time is up.
+    /// Pauses after a conflict. Returns false immediately if the timeout has passed.
     pub async fn wait(&mut self) -> bool {
         if Instant::now() >= self.until {
             return false;

@@ -1,5 +1,7 @@
 //! Background workers. Each finds and does the work that is due in the groups that this node leads.
-//! All of them run in the [`frame`].
+//!
+//! At startup, the node and its services add their workers to [`Workers`], and the node spawns
+//! them. All run in the [`frame`], which schedules them and catches their panics.
 
 // Operators on times panic on overflow, and some spans come from foreign servers. Use
 // `frame::after` and the saturating methods. `.clippy.toml` exempts plain integers.
@@ -16,7 +18,7 @@ use frame::{Frame, Sweep, Worker};
 /// The workers that a node is about to start.
 pub struct Workers {
     frame: Frame,
-    /// Boxed, so that each worker is compiled in its own crate.
+    /// The tasks are boxed, so that each worker is compiled in its own crate.
     tasks: Vec<BoxFuture<'static, ()>>,
 }
 
@@ -27,7 +29,7 @@ impl Workers {
         Workers { frame, tasks }
     }
 
-    /// Adds a worker that groups wake.
+    /// Adds a worker that is driven by wakes from groups.
     pub fn add(&mut self, worker: impl Worker) {
         self.tasks.push(Box::pin(self.frame.clone().run(worker)));
     }

@@ -28,7 +28,7 @@ const PER_NODE: u32 = 2;
 /// How long the catalog may take to catch up.
 const TIMEOUT: Duration = Duration::from_secs(2);
 
-/// A service's part in the growth of its resources.
+/// The hooks that a service provides so that its resources can grow.
 pub trait Growing: Send + Sync + 'static {
     /// The worker's name in logs and metrics.
     const NAME: &'static str;
@@ -50,7 +50,6 @@ pub struct PartitionScaling<G> {
     pub groups: Arc<Groups>,
     /// The partition limit and the saturation thresholds.
     pub partitions: Partitions,
-    /// The service's part.
     pub service: G,
 }
 
@@ -93,7 +92,8 @@ impl<G: Growing> PartitionScaling<G> {
             let since = load.since(&std::mem::replace(&mut seen.load, load));
             if self.is_saturated(&since) {
                 seen.saturated_for = seen.saturated_for.saturating_add(INTERVAL);
-                // A quiet second ends its saturation.
+                // The next check must include this group even without updates, because a quiet
+                // second ends its saturation.
                 updates.include(group.id());
             } else {
                 seen.saturated_for = Duration::ZERO;
@@ -142,7 +142,7 @@ impl<G: Growing> PartitionScaling<G> {
         Ok(())
     }
 
-    /// Whether the last growth may not have had its effect yet.
+    /// Whether the last growth is too recent to have had its effect.
     fn grew_recently(&self, resource: &View<G::Resource>) -> bool {
         let rest = Millis(self.partitions.saturation.rest.as_millis() as u64);
         let last = resource.record.growths.last();

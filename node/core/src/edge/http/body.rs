@@ -1,5 +1,7 @@
-//! Reads request bodies. They count by the bytes received, never by the length that a client
-//! declares.
+//! Reads request bodies, either whole or as a stream, within limits on size and time.
+//!
+//! A slow or dishonest client must not tie up memory. So a body is charged to the port's memory
+//! budget by the bytes received, never by the length that the client declares.
 
 use std::future::poll_fn;
 use std::pin::Pin;
@@ -19,7 +21,7 @@ use tokio::time::Instant;
 /// How long a client may take to send a body, and how long it may pause.
 const BODY_TIMEOUT: Duration = Duration::from_secs(60);
 const PAUSE_TIMEOUT: Duration = Duration::from_secs(20);
-/// A buffer has room for at most this many times the bytes received, on top of them.
+/// A buffer reserves at most this multiple of the bytes received, in addition to those bytes.
 const RESERVED_FACTOR: usize = 7;
 
 /// Why a body could not be read.
@@ -29,11 +31,11 @@ pub(super) enum BodyError {
     TooLong,
     /// The body timed out, or the client aborted.
     TooSlow,
-    /// Other bodies have used up the budget.
+    /// Other bodies have used up the memory budget.
     NoRoom,
 }
 
-/// Reads a body of at most `bytes_max` bytes, within the budget.
+/// Reads a body of at most `bytes_max` bytes, and charges its memory to `share`.
 pub(super) async fn read(
     body: &mut Incoming,
     bytes_max: usize,
@@ -72,7 +74,8 @@ pub(super) async fn read(
         if first.is_empty() && whole.is_empty() {
             first = data;
         } else {
-            // Growing copies everything again. The declared rest is trusted only in proportion.
+            // Reserving ahead avoids repeated copies. The reservation is capped, because the
+            // declared length may be false.
             let (new, rest) = (first.len() + data.len(), body.size_hint().lower() as usize);
             if whole.capacity() - whole.len() < new {
                 whole.reserve(new + rest.min(RESERVED_FACTOR * (whole.len() + new)));
@@ -92,7 +95,8 @@ impl Lent {
         Lent(Arc::new(Mutex::new(Some(body))))
     }
 
-    /// The pieces. It fails if the client aborts or is too slow, and after [`Lent::take_back`].
+    /// The body as a stream. The stream fails if the client aborts or is too slow, and after
+    /// [`LentBody::take_back`].
     pub(super) fn stream(&self) -> ByteStream {
         let next = |(lent, credit): (Lent, Duration)| async move {
             let asked = Instant::now();
@@ -120,7 +124,7 @@ impl Lent {
         Poll::Ready(frame.map(|frame| Ok(frame.map_err(drop)?.into_data().unwrap_or_default())))
     }
 
-    /// The body, unless it has been read to its end.
+    /// Takes the unread rest of the body. `None` if it has been read to its end.
     pub(super) fn take_back(&self) -> Option<Incoming> {
         self.0.lock().take().filter(|body| !body.is_end_stream())
     }

@@ -1,7 +1,10 @@
-//! Decides who pays for a request's memory, and slows callers that never prove who they are.
+//! Keeps unauthenticated callers from using up a node's memory and CPU.
 //!
-//! The port's budget is in `raft/env/src/acceptor`. Unless access is enforced, anyone may claim any
-//! account, so every caller counts as verified.
+//! A connection is *verified* once a request on it has been admitted for an account. This file
+//! chooses the share of the port's memory budget (`raft/env/src/acceptor`) that pays for a body. It
+//! also limits decompression and delays responses for callers that prove no identity.
+//!
+//! Unless access is enforced, anyone may claim any account, so every caller counts as verified.
 
 use std::time::Duration;
 
@@ -15,16 +18,16 @@ use tokio::time::Instant;
 use super::Frontend;
 use crate::access::Mode;
 
-/// A verified connection's share covers a body of this size, from any sender.
+/// On a verified connection, a body up to this size is charged without a look at its access key.
 const PREPAID_BYTES: u64 = 16 << 10;
-/// Unverified connections together get one answer in this time, unless their call succeeds.
+/// Unverified connections together get one response per interval, unless their call succeeds.
 const STRANGER_INTERVAL: Duration = Duration::from_millis(1);
 const STRANGER_PAUSE_MAX: Duration = Duration::from_secs(2);
 /// Without a valid signature, a body may grow by this factor when it is decompressed.
 const INFLATION_FACTOR: usize = 16;
 
 impl Frontend {
-    /// The request's connection.
+    /// The request's connection. It is marked as verified if access is not enforced.
     pub(super) fn connection<'a>(&self, head: &'a Parts) -> &'a Connection {
         let connection: &Connection = head.extensions.get().expect("`converse` adds it");
         if !self.is_enforcing() && !connection.is_verified() {
@@ -33,7 +36,7 @@ impl Frontend {
         connection
     }
 
-    /// An empty share for a body, by the access key in the head.
+    /// An empty memory share for a body, charged to the account whose access key the head names.
     pub(super) fn share(&self, head: &Parts, body: &Incoming, connection: &Connection) -> Share {
         let is_small = body.size_hint().upper().is_some_and(|bytes| bytes <= PREPAID_BYTES);
         if !self.is_enforcing() || (is_small && connection.is_verified()) {
@@ -42,7 +45,8 @@ impl Frontend {
         connection.share_for(self.services.claimed_account(head).as_deref())
     }
 
-    /// The size to which a body may be decompressed. That takes far more work than sending it.
+    /// The size to which a body may be decompressed. The limit is lower without a valid signature,
+    /// because decompressing costs the node far more than sending costs the client.
     pub(super) async fn inflated_bytes_max(&self, head: &Parts, body: &[u8]) -> usize {
         if !head.headers.contains_key(CONTENT_ENCODING) {
             return body.len();
@@ -54,8 +58,8 @@ impl Frontend {
         bytes_max.min(INFLATION_FACTOR * body.len())
     }
 
-    /// Delays the answer to an unverified connection. If its call has succeeded, a policy or a
-    /// token has admitted it, and it joins the other such callers in an account without an id.
+    /// Delays the response to an unverified connection. A call that succeeded was admitted by a
+    /// policy or a token. Its connection is then verified for the shared account with the empty id.
     pub(super) async fn pace(&self, has_succeeded: bool, connection: &Connection) {
         if has_succeeded && connection.verify("", &mut Share::default()) {
             return;

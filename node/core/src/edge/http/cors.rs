@@ -1,5 +1,7 @@
-//! CORS, as AWS implements it. Its services answer preflight requests at every path, and let any
-//! origin read their responses, including errors (recorded for SQS, SNS, STS and IAM).
+//! CORS headers, which let web pages call the AWS API from a browser.
+//!
+//! AWS answers preflight requests at every path, and lets any origin read its responses, including
+//! errors. That was recorded for SQS, SNS, STS and IAM. Here `gate.rs` can restrict the origins.
 
 use api_wire::protocol::Body;
 use http::header::{
@@ -84,7 +86,7 @@ mod tests {
         response.headers().get(name).map(|value| value.to_str().unwrap())
     }
 
-    /// Request and answer were recorded in 2020, but for the hosts.
+    /// The request and the response were recorded from AWS in 2020. Only the hosts were changed.
     #[test]
     fn a_preflight_is_answered_as_aws_does() {
         let asked = "Content-Type,X-Amz-Target,Authorization,amz-sdk-invocation-id";

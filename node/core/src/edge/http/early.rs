@@ -1,4 +1,7 @@
-//! Responses sent before their request has been fully read.
+//! Handles responses that are sent before their request has been fully read, such as rejections.
+//!
+//! A client that is cut off while it writes sees a broken connection instead of the response. So
+//! the node reads and discards the rest of the body, within limits, and then closes the connection.
 
 use std::time::Duration;
 
@@ -9,8 +12,7 @@ use http::{HeaderValue, Response, Version};
 use http_body_util::BodyExt;
 use hyper::body::Incoming;
 
-/// How much of such a request is still read and discarded. A client that is cut off while writing
-/// sees a broken connection instead of the response.
+/// The most bytes of an unread body that are read and discarded.
 const DRAIN_BYTES_MAX: usize = 32 << 20;
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(10);
 

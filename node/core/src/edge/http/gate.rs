@@ -1,8 +1,10 @@
 //! The first check of a request, on every HTTP port of a node and before any route.
 //!
-//! It rejects what a node sent to a URL, and plain HTTP where TLS is required. Where any
-//! credentials pass, it also rejects foreign web pages. CORS cannot do that: a simple request needs
-//! no preflight, and DNS rebinding makes a request same-origin.
+//! The gate rejects requests from a node's own HTTP client, so that a subscription's URL cannot
+//! reach the cluster. It rejects plain HTTP where TLS is required. On a port that does not enforce
+//! signatures, it also rejects foreign web pages, which could otherwise call a developer's local
+//! node. CORS cannot do that: a simple request needs no preflight, and DNS rebinding makes a
+//! request same-origin.
 //!
 //! The rules rest on what a page cannot change. A browser sends `Origin` with every request but a
 //! GET or HEAD that is same-origin or unreadable. A page can hide its `Referer`, but not forge it.
@@ -39,7 +41,7 @@ const FOREIGN_HOST: &str =
 const ACTION_IN_LINK: &str =
     "Without --auth enforce, a link cannot call an action. Use fetch, an SDK or curl.";
 
-/// Decides which requests a port looks at.
+/// Decides which requests may reach a port's routes.
 #[derive(Clone, Debug)]
 pub struct Gate {
     requires_tls: bool,
@@ -50,7 +52,7 @@ pub struct Gate {
     names: Vec<String>,
 }
 
-/// Which pages are served.
+/// Which web pages may call, and which may read responses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Pages {
     All,
@@ -136,7 +138,8 @@ impl Gate {
         if !self.trusts_host(host(head)) {
             return Err(FOREIGN_HOST);
         }
-        // A page can learn from a script or an image that it embeds, but not from a visit.
+        // A foreign page can learn from a script or an image that it embeds, but not from a
+        // navigation.
         let is_own = header(head, FETCH_SITE) == Some("same-origin");
         if is_own || is_visit(head) || !has_browser_agent(head) {
             Ok(())
@@ -151,7 +154,7 @@ impl Gate {
         })
     }
 
-    /// Whether no attacker's DNS server can resolve this host. Nobody can register a name without a
+    /// Whether an attacker cannot control this host's DNS. Nobody can register a name without a
     /// dot, such as a container's name. An IPv6 address has no dot either.
     fn trusts_host(&self, host: &str) -> bool {
         name_of(host).is_some_and(|name| {
@@ -168,7 +171,8 @@ fn may_be_browser(head: &Parts) -> bool {
     if head.headers.contains_key(FETCH_SITE) {
         return true;
     }
-    // Node.js sends a language and `Sec-Fetch-Mode`. A browser never sends that without the site.
+    // Node.js sends a language and `Sec-Fetch-Mode`. A browser never sends `Sec-Fetch-Mode` without
+    // `Sec-Fetch-Site`.
     head.headers.contains_key(ACCEPT_LANGUAGE)
         && !head.headers.contains_key("sec-fetch-mode")
         && (is_read(head) || has_browser_agent(head))
@@ -198,7 +202,7 @@ fn has_action(head: &Parts) -> bool {
     })
 }
 
-/// A value that is not ASCII counts as present and empty.
+/// A header's value. A value that is not ASCII counts as present and empty.
 fn header(head: &Parts, name: impl AsHeaderName) -> Option<&str> {
     Some(head.headers.get(name)?.to_str().unwrap_or_default())
 }

@@ -1,5 +1,10 @@
-//! The HTTP frontend of the AWS API: admission, request limits, and what all responses share. `api`
-//! decodes a request, and its service executes it.
+//! The HTTP frontend of the AWS API. Every request passes through it, so no service can forget a
+//! limit or a check.
+//!
+//! The frontend checks the request's head (`gate.rs`), reads the body within the memory budget, and
+//! has the `api` crates recognise the operation. It then authenticates the caller, applies the
+//! account's limits, and dispatches to the service. Last, it records metrics and adds CORS headers.
+//! A service can also claim a request before the body is read, to stream it.
 
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
@@ -49,14 +54,14 @@ pub struct Frontend {
     gate: Gate,
     may_serve: Box<dyn Fn() -> bool + Send + Sync>,
     metrics: Arc<Requests>,
-    /// Paces the answers to unverified connections.
+    /// Limits the rate of responses to unverified connections.
     strangers: Mutex<RateLimiter>,
     stop: Stop,
 }
 
 #[warn(clippy::large_futures, reason = "each request copies these futures")]
 impl Frontend {
-    /// Creates a frontend with no connections. It rejects operations until `may_serve`.
+    /// Creates a frontend with no connections. It rejects operations while `may_serve` is false.
     pub fn new(
         registry: Arc<dyn Registry>,
         services: Arc<Services>,
@@ -356,7 +361,7 @@ struct Answered {
     operation: &'static str,
     response: Response<Body>,
     waited: Duration,
-    /// The rest of the body. It ends the connection, so the client must not reuse that.
+    /// The unread rest of the body. If it is set, the connection closes after the response.
     unread: Option<Incoming>,
 }
 

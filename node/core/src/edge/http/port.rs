@@ -1,5 +1,7 @@
-//! The AWS API's port. Plain HTTP and TLS share one socket, and a connection's first byte
-//! distinguishes them.
+//! A listening port that serves plain HTTP and TLS on one socket.
+//!
+//! Clients can use either scheme at the same address. A connection's first byte shows which one it
+//! speaks. `serve` then handles the HTTP on it.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,5 +1,7 @@
-//! A port that outlives the nodes behind it. `millrace dev` restarts nodes inside its process, and
-//! its clients keep their connections.
+//! Lets a port outlive the nodes behind it.
+//!
+//! `millrace dev` restarts nodes inside its process, and its clients must keep their connections.
+//! So it owns the port itself, and relays each request to the frontend of a running node.
 
 use std::sync::Arc;
 
@@ -40,7 +42,8 @@ impl Frontend {
         (self.may_serve)().then(|| self.services.backend())
     }
 
-    /// Answers a request from another port. At `end`, waiting calls fail and streams end.
+    /// Answers a request from another port. When `end` is cancelled, waiting calls fail and streams
+    /// end.
     pub fn relay(self: Arc<Self>, request: Request, end: CancellationToken) -> Responding<'static> {
         Box::pin(async move {
             let (head, body) = request.into_parts();

@@ -1,4 +1,7 @@
-//! Replies count towards their connection until they are written.
+//! Charges the memory of a response to its connection until the response is written.
+//!
+//! Otherwise clients that request large responses and read them slowly could exhaust the node's
+//! memory. The charge is tied to the response's bytes, and ends when hyper drops them.
 
 use std::future::ready;
 
@@ -10,7 +13,7 @@ use raft::env::{Charge, Connection};
 
 use crate::service::Resident;
 
-/// The response with its body counted. `None` if there is no room for it.
+/// Charges a response's body to the connection. Returns `None` if the budget has no room for it.
 ///
 /// An event stream ends before an event that does not fit. Its client subscribes again from the
 /// last event that it received.
@@ -27,15 +30,15 @@ pub(super) fn hold(response: Response<Body>, connection: &Connection) -> Option<
                 let charge = connection.charge_reply(bytes)?;
                 Body::Stream(pieces.scan(charge, |_, piece| ready(Some(piece))).boxed())
             }
-            // Its service bounds the number of transfers.
+            // This stream is not held in memory. Its service bounds the number of such transfers.
             None => Body::Stream(pieces),
         },
     };
     Some(Response::from_parts(head, body))
 }
 
-/// Counts a reply until its last slice is dropped, which is when it has been written. `None` if
-/// there is no room for it.
+/// Charges a reply until its last slice is dropped, which is when it has been written. Returns
+/// `None` if the budget has no room for it.
 pub fn held(reply: Bytes, connection: &Connection) -> Option<Bytes> {
     if Connection::covers_reply(reply.len()) {
         return Some(reply);

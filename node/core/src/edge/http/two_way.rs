@@ -1,4 +1,8 @@
-//! Requests whose body is still read while their response is streamed, such as `PutMedia`.
+//! Keeps reading a request's body while its response is streamed.
+//!
+//! Normally the frontend takes a body back once the service has returned the response. Operations
+//! such as `PutMedia` acknowledge parts of an upload while it continues, so their reader needs a
+//! task of its own.
 
 use std::pin::Pin;
 use std::sync::Arc;

@@ -1,4 +1,8 @@
-//! Determines the base of all URLs in responses, such as queue URLs.
+//! Determines the base of the URLs that responses contain, such as queue URLs.
+//!
+//! A client will call such a URL, so the URL must work from where the client is. `--public-url` has
+//! priority. Otherwise the base is the endpoint that the client used, according to a trusted
+//! proxy's headers or the request's own host.
 
 use api_wire::endpoint::{self, Endpoint, Host, Scheme};
 use api_wire::error::{self, ApiError};
@@ -12,7 +16,7 @@ use crate::config::Config;
 pub struct Addresses {
     public: Option<Endpoint>,
     trusts_forwarded: bool,
-    /// The scheme for messages that the node initiates.
+    /// The scheme of URLs in messages that the node initiates.
     scheme: Scheme,
     /// The host for clients that name none, as HTTP/1.0 allows.
     own: Host,
@@ -45,7 +49,7 @@ impl Addresses {
         }
     }
 
-    /// The endpoint for messages that the node initiates.
+    /// The base of URLs in messages that the node initiates, where no request supplies one.
     pub fn own(&self) -> Endpoint {
         let own = || Endpoint::new(self.scheme, &self.own, "");
         self.public.clone().unwrap_or_else(own)

@@ -1,3 +1,6 @@
+//! Tests which base URL a client gets for given request headers: directly, over TLS, behind a
+//! proxy, and with a public URL. Malformed headers must be rejected.
+//!
 use http::Request;
 
 use super::*;
@@ -57,7 +60,7 @@ fn who_came_over_tls_gets_https() {
     assert_eq!(endpoint(false, &[host]), "https://queues:4566");
     assert_eq!(endpoint(false, &[("host", "queues")]), "https://queues:4566");
     assert_eq!(endpoint(true, &[host]), "https://queues:4566");
-    // A proxy may speak TLS to the node alone.
+    // A proxy may use TLS to the node although its client used plain HTTP.
     let forwarded = ("x-forwarded-proto", "http");
     assert_eq!(endpoint(true, &[host, forwarded]), "http://queues:4566");
 }
@@ -67,7 +70,7 @@ fn a_trusted_proxy_says_what_they_used() {
     let trusting = addresses(true);
     let host = ("host", "queues.example.com");
     for (headers, endpoint) in [
-        // The proxy listens where URLs need no port.
+        // Behind a proxy, a host without a port means the scheme's default port.
         (&[][..], "http://queues.example.com"),
         (&[("x-forwarded-proto", "https")], "https://queues.example.com"),
         (

@@ -1,14 +1,15 @@
-//! Expires messages in queues that receive no commands.
+//! The worker that expires data in groups that receive no commands.
 //!
-//! With each batch, a state machine drops expired messages and reveals those whose delay or timeout
-//! has ended, up to a limit. A partition's leader proposes [`raft::command::queue::Expire`] while
-//! more are due.
+//! A state machine has no clock. It learns the time only from log entries, so an idle group would
+//! keep expired data forever. This worker proposes an expiry command on the leader while work is
+//! due. Each command does a bounded amount of work.
 //!
-//! A queue reports when its next tick is due ([`raft::machine::queue::Queue::next_tick`]), and is
-//! left alone until then. New messages do not wake the worker: SQS keeps them for at least a
-//! minute, and all groups are checked twice a minute (`raft/src/groups/listener.rs`). A message
-//! moved from another queue may be older, and then takes up space for up to half a minute too long.
-//! It cannot be received in that time.
+//! For example, a queue drops expired messages and reveals those whose delay or timeout has ended.
+//! It reports when that is next due ([`raft::machine::queue::Queue::next_tick`]), and is not
+//! checked until then. New messages do not wake the worker: retention is at least a minute, and all
+//! groups are checked twice a minute (`raft/src/groups/listener.rs`). A message moved from another
+//! queue may be older, and then takes up space for up to half a minute too long. It cannot be
+//! received in that time.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -24,11 +25,10 @@ use crate::routing::expire::tick;
 
 /// The shortest pause between checks that find no work.
 const INTERVAL: Duration = Duration::from_secs(1);
-/// The pause while there is more to drop: other commands have their turn, and other groups their
-/// share of the log.
+/// The pause while there is more to drop. It leaves room in the log for other commands and groups.
 const BUSY_INTERVAL: Duration = Duration::from_millis(50);
 
-/// The expiry worker.
+/// Proposes expiry commands in the groups that this node leads.
 pub struct Expiry {
     /// This node's replicas.
     pub groups: Arc<Groups>,

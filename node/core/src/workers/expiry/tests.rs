@@ -1,3 +1,6 @@
+//! Tests that idle queues release expired messages, and that queues with nothing due cost no log
+//! entries and no repeated checks. The tests use real single-replica groups and a manual clock.
+//!
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -23,7 +26,7 @@ async fn send(group: &Group, messages: usize) {
     testing::send(group, messages, "").await;
 }
 
-/// One look at each of these groups, and a turn for those that need it: returns these.
+/// Checks each group once, and runs a turn for those that need one. Returns those groups.
 async fn round(expiry: &Expiry, mut groups: Vec<Arc<Group>>) -> Vec<Arc<Group>> {
     groups.retain(|group| expiry.look(group) == Need::Turn);
     for group in &groups {
@@ -82,7 +85,7 @@ async fn queues_with_nothing_to_drop_cost_no_entries() {
     expiry.groups.shutdown().await;
 }
 
-/// Counts the looks at each group.
+/// Wraps the expiry worker, and counts its checks of each group.
 struct Counted {
     expiry: Expiry,
     looks: Arc<Mutex<BTreeMap<GroupId, usize>>>,

@@ -1,7 +1,7 @@
-//! A bound on the bytes of payloads that a worker holds for all groups together.
+//! Bounds the bytes of payloads that a worker holds in memory, for all groups together.
 //!
 //! A payload's size is known only after it was read. So a worker reserves the most that it may
-//! read, and returns the rest afterwards. Reservations are served in order, so none starves.
+//! read, and releases the rest afterwards. Reservations are served in order, so none starves.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -12,11 +12,11 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 pub struct Budget {
     free: Arc<Semaphore>,
     total: usize,
-    /// Bytes of payloads that were read, without reservations that are still estimates.
+    /// The bytes of payloads that were read. Reservations that are still estimates do not count.
     in_use: Arc<AtomicUsize>,
 }
 
-/// Reserved bytes. Dropping it returns them.
+/// Bytes reserved from a budget. Dropping the reservation releases them.
 pub struct Held {
     permit: OwnedSemaphorePermit,
     in_use: Arc<AtomicUsize>,
@@ -48,7 +48,7 @@ impl Budget {
 }
 
 impl Held {
-    /// Takes the share of a payload of `bytes` out of the reservation.
+    /// Splits off a reservation for a payload of `bytes` that has been read.
     pub fn split(&mut self, bytes: usize) -> Held {
         let used = bytes.min(self.permit.num_permits());
         self.in_use.fetch_add(used, Ordering::Relaxed);
@@ -59,7 +59,7 @@ impl Held {
         }
     }
 
-    /// Keeps the share of payloads of `bytes`, and returns the rest.
+    /// Shrinks the reservation to the `bytes` that were read, and releases the rest.
     pub fn keep(&mut self, bytes: usize) {
         *self = self.split(bytes);
     }

@@ -1,8 +1,9 @@
-//! Contains the panics of one worker.
+//! Catches a worker's panics, so that one bad group cannot stop the node.
 //!
-//! The cause of a panic is usually in a group's state, so it would also end the next leader's node.
-//! Instead, the panic is counted and the worker leaves that group alone for a while. Workers change
-//! replicated state only through commands, so a panic leaves none of it half changed.
+//! The cause of a panic is usually in a group's replicated state. A crash would therefore repeat on
+//! the next leader's node. Instead, the panic is counted and the worker skips that group for a
+//! growing pause. Workers change replicated state only through commands, so a panic leaves none of
+//! it half changed.
 
 use std::any::Any;
 use std::collections::BTreeMap;
@@ -51,7 +52,7 @@ impl Guard {
         Some(until.duration_since(Instant::now())).filter(|rest| !rest.is_zero())
     }
 
-    /// Does work for a group. Returns `None` if the group is paused or the work panics.
+    /// Runs work for a group. Returns `None` if the group is paused or the work panics.
     pub async fn run<T>(&self, group: GroupId, work: impl Future<Output = T>) -> Option<T> {
         match self.pause(group) {
             Some(_) => None,
@@ -59,7 +60,7 @@ impl Guard {
         }
     }
 
-    /// Does work even during a pause. If it panics, pauses `group` and returns `None`.
+    /// Runs work even during a pause. If the work panics, pauses `group` and returns `None`.
     pub async fn catch<T>(
         &self,
         group: Option<GroupId>,
@@ -69,7 +70,7 @@ impl Guard {
         done.map_err(|panic| self.caught(group, panic)).ok()
     }
 
-    /// Like [`Guard::catch`], for work that does not wait.
+    /// Like [`PanicGuard::catch`], for synchronous work.
     pub(super) fn catch_now<T>(&self, group: GroupId, work: impl FnOnce() -> T) -> Option<T> {
         let done = catch_unwind(AssertUnwindSafe(work));
         done.map_err(|panic| self.caught(Some(group), panic)).ok()
@@ -80,7 +81,7 @@ impl Guard {
         let pause_seconds = group.map(|group| self.begin_pause(group).as_secs());
         let reason = panic.downcast_ref::<String>().map(String::as_str);
         let reason = reason.or_else(|| panic.downcast_ref::<&str>().copied());
-        // The reason is only logged: a panic's message may quote a client's data.
+        // The journal omits the reason, because a panic's message may quote a client's data.
         self.journal.record(Kind::Worker, |event| match group.zip(pause_seconds) {
             Some((group, seconds)) => {
                 event.of("paused", group).with("worker", self.worker).with("seconds", seconds)
@@ -89,8 +90,8 @@ impl Guard {
         });
         let (worker, group) = (self.worker, group.map(|group| group.0));
         tracing::error!(worker, group, pause_seconds, reason, "a worker panicked and is paused");
-        // A node's runtime ignores a detached task that panics. The simulation's runtime shuts
-        // down, so the run still fails.
+        // The panic resumes in a detached task. A node's runtime ignores that, but the simulation's
+        // runtime shuts down, so a simulated run still fails.
         tokio::spawn(async move { resume_unwind(panic) });
     }
 

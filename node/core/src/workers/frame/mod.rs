@@ -1,15 +1,31 @@
-//! The framework that runs all workers.
+//! The framework that runs all background workers.
 //!
-//! A [`Worker`] looks at a group that this node leads when an entry or a new leader gives a reason
-//! ([`Wake`]). If there is work, the group gets a [`Turn`]. An idle group costs nothing in between.
+//! Some work has no request behind it, such as expiring messages or delivering them to subscribers.
+//! A group's leader does that work. A node may lead thousands of groups, most of them idle, so a
+//! worker has neither a task nor a polling loop for each group. It has one loop and one schedule:
 //!
-//! - Groups get turns in the order in which they became due. A long turn ends when others may be
-//!   waiting ([`Turn::is_over`]).
-//! - Payloads count against the worker's [`Budget`] before they are read.
-//! - A panic pauses the worker for that group only ([`Guard`]).
+//! ```text
+//! wake ──► schedule ──► Worker::check ──► WorkNeed::Turn ──► Worker::work
+//!             ▲               │                                   │
+//!             └─ check later ─┴───────── pause ───────────────────┘
+//! ```
+//!
+//! A [`Wake`] reports an event in a group, such as a new leader. If the [`Worker`] wakes on that
+//! event, the group is scheduled for a cheap check. If the check finds work, the group gets a
+//! *turn* ([`WorkerTurn`]): a task that runs `Worker::work`. An idle group costs nothing between
+//! wakes.
+//!
+//! For example, take a worker with `TURNS_MAX` of 2 and three busy groups. A and B get turns, and C
+//! waits. After 100 ms [`WorkerTurn::is_over`] is true, so A returns a pause of zero. C became due
+//! before A did, so C runs next.
+//!
+//! The framework also keeps one group from harming the others:
+//!
+//! - Payloads count against the worker's [`WorkerBudget`] before they are read.
+//! - A panic pauses the worker for that group only ([`PanicGuard`]).
 //! - Calls to servers outside the cluster go through a lane for each target ([`lanes`]).
 //!
-//! A [`Sweep`] walks over groups on its own schedule. The frame only contains its panics.
+//! A [`Sweep`] is a worker with its own loop and schedule. The framework only catches its panics.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -47,10 +63,10 @@ pub trait Worker: Send + Sync + 'static {
     const NAME: &'static str;
     /// The most groups that have a turn at once.
     const TURNS_MAX: usize;
-    /// Bytes of payloads that all turns hold together. Zero for a worker that reads none.
+    /// The most bytes of payloads that all turns hold together. Zero for a worker that reads none.
     const BYTES_MAX: usize;
 
-    /// Whether a wake is a reason to look at its group.
+    /// Whether this kind of wake should schedule a check of its group.
     fn hears(wake: Wake) -> bool;
 
     /// All groups of this node.
@@ -59,12 +75,12 @@ pub trait Worker: Send + Sync + 'static {
     /// Checks what a group led by this node needs. Must be cheap.
     fn look(&self, group: &Group) -> Need;
 
-    /// Works until nothing is left or the turn is over. Returns the pause before the next look, or
+    /// Works until nothing is left or the turn is over. Returns the pause before the next check, or
     /// `None` to wait for a wake.
     fn work(&self, turn: &Turn) -> impl Future<Output = Option<Duration>> + Send;
 }
 
-/// Background work that no wake announces.
+/// Background work that runs on its own schedule, not in response to wakes.
 pub trait Sweep: Send + Sync + 'static {
     /// The worker's name in logs and metrics.
     const NAME: &'static str;
@@ -76,17 +92,16 @@ pub trait Sweep: Send + Sync + 'static {
 /// The result of checking a group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Need {
-    /// A turn.
+    /// The group has work, and needs a turn.
     Turn,
-    /// Another check after this time.
+    /// The group needs another check after this time.
     Look(Duration),
-    /// Nothing until the next wake.
+    /// The group needs nothing until the next wake.
     Nothing,
 }
 
-/// One group's time with a worker.
+/// One run of [`Worker::work`] for one group.
 pub struct Turn {
-    /// The group.
     pub group: GroupId,
     began: Instant,
     shared: Arc<Shared>,
@@ -111,7 +126,7 @@ impl Turn {
         &self.shared.budget
     }
 
-    /// The worker's guard, to contain a panic to less than the whole turn.
+    /// The worker's guard, to catch a panic in one part of a turn without ending the turn.
     pub fn guard(&self) -> &Guard {
         &self.shared.guard
     }
@@ -120,7 +135,7 @@ impl Turn {
         Turn { group, began: Instant::now(), shared }
     }
 
-    /// A turn outside of a running worker.
+    /// Creates a turn without a running worker loop.
     #[cfg(test)]
     pub fn alone<W: Worker>(group: GroupId) -> Turn {
         Turn::new(group, Shared::of::<W>(&Panics::default()))
@@ -140,9 +155,9 @@ impl Shared {
 /// Runs the workers of a node.
 #[derive(Clone, Default)]
 pub struct Frame {
-    /// Counts their panics.
+    /// Counts the workers' panics.
     pub panics: Arc<Panics>,
-    /// Stops them.
+    /// Stops all workers when it is cancelled.
     pub stop: CancellationToken,
 }
 
@@ -161,7 +176,7 @@ impl Frame {
                 biased;
                 () = self.stop.cancelled() => return,
                 Some(ended) = turns.join_next() => {
-                    // Turns contain their panics, so only the end of the runtime fails one.
+                    // Turns catch their panics, so a join fails only when the runtime shuts down.
                     let Ok((id, pause)) = ended else { return };
                     agenda.end(id, Option::map(pause, |pause| after(Instant::now(), pause)));
                 }
@@ -209,7 +224,7 @@ pub fn after(start: Instant, span: Duration) -> Instant {
 
 async fn take_turn<W: Worker>(worker: Arc<W>, turn: Turn) -> (GroupId, Option<Duration>) {
     let pause = turn.guard().catch(Some(turn.group), worker.work(&turn)).await;
-    // After a panic, the next look finds the group paused.
+    // After a panic, the next check finds the group paused.
     (turn.group, pause.unwrap_or(Some(Duration::ZERO)))
 }
 

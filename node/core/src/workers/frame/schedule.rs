@@ -1,4 +1,8 @@
-//! Schedules a worker's checks of groups.
+//! The timer queue of a worker: which group to check next, and when.
+//!
+//! Groups come out in the order of their due times, which makes turns fair. A group is held back
+//! during its turn, so it never has two turns at once. A wake during the turn is kept for
+//! afterwards.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,6 +14,7 @@ use tokio::time::Instant;
 #[derive(Default)]
 pub(super) struct Schedule {
     times: BTreeMap<GroupId, Instant>,
+    /// The entries of `times` in due order, without the groups that are in a turn.
     in_order: BTreeSet<(Instant, GroupId)>,
     in_turn: BTreeSet<GroupId>,
 }

@@ -1,3 +1,6 @@
+//! Tests that busy groups share a worker fairly, and that a panic pauses only its own group. The
+//! workers here never finish, or panic on purpose.
+//!
 use std::collections::BTreeSet;
 
 use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
@@ -8,7 +11,7 @@ use crate::testing::{TIMEOUT, open, start};
 const PANICS_IN_LOOK: GroupId = GroupId(1);
 const PANICS_IN_WORK: GroupId = GroupId(2);
 
-/// Has endless work for each group, and reports each turn.
+/// A worker that always has work for each group, and reports each turn.
 struct Endless {
     groups: Arc<Groups>,
     turns: UnboundedSender<GroupId>,

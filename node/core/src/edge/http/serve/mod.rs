@@ -1,5 +1,8 @@
-//! Serves HTTP connections by the same rules on every port of a node. It counts their streams in
-//! the port's budget, and closes those that are idle, evicted or do not read their replies.
+//! The connection loop that every HTTP port of a node uses, for HTTP/1 and HTTP/2.
+//!
+//! hyper speaks the protocol. This module keeps connections from holding resources forever. It
+//! charges HTTP/2 streams to the port's memory budget. It closes connections that are idle, that
+//! the budget evicts, or that do not read their replies. It also drains connections at shutdown.
 
 use std::convert::Infallible;
 use std::future::poll_fn;
@@ -37,9 +40,9 @@ pub(super) const IDLE_TIMEOUT: Duration = Duration::from_secs(120);
 const GOODBYE_TIMEOUT: Duration = Duration::from_secs(5);
 /// The interval between keep-alive pings on an HTTP/2 connection.
 const HTTP2_PING_INTERVAL: Duration = Duration::from_secs(20);
-/// Concurrent requests on one HTTP/2 connection.
+/// The most concurrent requests on one HTTP/2 connection.
 const HTTP2_STREAMS_MAX: u32 = 256;
-/// The memory of such a request, and of each of its header fields beside the text.
+/// The memory charged for an HTTP/2 request, and for each header field in addition to its text.
 const STREAM_BYTES: usize = 8 << 10;
 const FIELD_BYTES: usize = 128;
 
@@ -129,7 +132,7 @@ where
             if is_ready(&mut end, context) || is_ready(&mut evicted, context) {
                 return Poll::Ready(Ok(()));
             }
-            // This needs no waker: each change comes with work for the connection.
+            // The counter needs no waker, because each change comes with work for the connection.
             let was_idle = std::mem::replace(&mut is_idle, under_way.load(Ordering::Relaxed) == 0);
             if (!is_idle || !unwritten.is_empty()) && is_ready(&mut stalled, context) {
                 tracing::debug!("closing the connection of a client that does not read");
@@ -176,8 +179,8 @@ fn is_ready<F: Future>(future: &mut Pin<&mut F>, context: &mut Context<'_>) -> b
     future.as_mut().poll(context).is_ready()
 }
 
-/// Runs the streams of an HTTP/2 connection until it is evicted. hyper starts all streams that have
-/// arrived before it returns, so each one must be dropped here.
+/// Spawns the streams of an HTTP/2 connection until the connection is evicted. hyper starts all
+/// streams that have arrived before it yields, so only the executor can drop them in time.
 #[derive(Clone)]
 struct Streams(CancellationToken);
 
@@ -189,7 +192,7 @@ impl<F: Future<Output: Send> + Send + 'static> Executor<F> for Streams {
     }
 }
 
-/// A request in progress.
+/// Counts a request as in progress until it is dropped.
 struct Counted {
     under_way: Arc<AtomicUsize>,
     memory: Connection,
@@ -197,7 +200,7 @@ struct Counted {
 }
 
 impl Counted {
-    /// One byte of HTTP/2 can stand for a whole header field, so its heads count as decoded.
+    /// An HTTP/2 head is charged at its decoded size, because one byte can encode a whole field.
     fn new(under_way: &Arc<AtomicUsize>, memory: &Connection, head: &Request<Incoming>) -> Counted {
         under_way.fetch_add(1, Ordering::Relaxed);
         let mut stream = None;

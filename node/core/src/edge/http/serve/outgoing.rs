@@ -1,4 +1,4 @@
-//! Tracks how long outgoing replies have waited to be written.
+//! Detects clients that do not read their replies, so that their connections can be closed.
 //!
 //! hyper gets a reply in pieces, and drops each piece once it is written. A piece that lives too
 //! long shows a client that does not read: a full socket in HTTP/1, or a closed window in HTTP/2.
@@ -21,7 +21,7 @@ use super::Counted;
 pub(super) const WRITE_TIMEOUT: Duration = Duration::from_secs(30);
 const PIECE_BYTES: usize = 64 << 10;
 
-/// When hyper got each of a connection's unwritten pieces, the oldest first.
+/// The times at which hyper took each of a connection's unwritten pieces, oldest first.
 #[derive(Default)]
 pub(super) struct Unwritten(Mutex<VecDeque<Instant>>);
 
@@ -73,8 +73,8 @@ impl Drop for Piece {
     }
 }
 
-/// A reply's body. Its request is in progress until hyper has all of it, which takes minutes for a
-/// stream.
+/// A reply's body, split into tracked pieces. Its request counts as in progress until hyper has
+/// taken the last piece, which can take minutes for a stream.
 pub(super) struct Outgoing<B> {
     body: B,
     /// The part of the body's last frame that hyper has not taken yet.

@@ -1,3 +1,6 @@
+//! Tests the timeouts of the connection loop: stalled and silent clients are disconnected, but slow
+//! clients and quiet streams are not. Clients use an in-memory pipe and paused tokio time.
+//!
 use std::io;
 
 use api_wire::protocol::Body;
@@ -14,7 +17,7 @@ use super::outgoing::WRITE_TIMEOUT;
 use super::*;
 use crate::http_client::get;
 
-/// Gives one connection.
+/// A listener that accepts a single connection.
 struct Once(Mutex<Option<DuplexStream>>);
 
 impl Listener for Once {
@@ -34,14 +37,14 @@ impl Listener for Once {
     }
 }
 
-/// A client's end, and the port that it has connected to.
+/// Returns the client's end of a connection, and the port that it is connected to.
 fn connected(tls: Option<Arc<ServerTls>>) -> (DuplexStream, Port) {
     let (near, far) = tokio::io::duplex(1 << 10);
     let acceptor = Acceptor::new(Box::new(Once(Mutex::new(Some(far)))), Budget::new(1, None));
     (near, Port::new(acceptor, tls))
 }
 
-/// What a client gets whose request is answered with this body.
+/// The response that a client receives when the server answers with `body`.
 async fn served(body: Body) -> Response<Bytes> {
     serving(body, async |near| get(near, "localhost", "/", &[]).await.unwrap()).await
 }
@@ -63,7 +66,7 @@ async fn serving<T>(body: Body, client: impl AsyncFnOnce(DuplexStream) -> T) -> 
     }
 }
 
-/// Sends a request and returns the reply's unread body. An HTTP/2 client goes on answering pings.
+/// Sends a request and returns the reply's unread body. An HTTP/2 client keeps answering pings.
 async fn unread(near: DuplexStream, is_http2: bool) -> Incoming {
     let request = Request::get("http://localhost/").body(Empty::<Bytes>::new()).unwrap();
     let response = if is_http2 {
@@ -113,7 +116,7 @@ async fn a_slow_client_gets_all_of_its_reply() {
             while left > 0 {
                 let frame = body.frame().await.unwrap().unwrap().into_data().unwrap();
                 left -= frame.len();
-                // 50 kB a second.
+                // The client reads 50 kB a second.
                 sleep(Duration::from_micros(20 * frame.len() as u64)).await;
             }
         };
@@ -140,7 +143,7 @@ async fn a_whole_body_is_sent_with_its_length() {
     assert_eq!(served(Body::default()).await.headers()["content-length"], "0");
 }
 
-/// Nobody knows yet whether it speaks TLS.
+/// The client has sent no byte, so the port is still waiting to detect TLS.
 #[tokio::test(start_paused = true)]
 async fn a_silent_connection_ends_with_the_node_or_when_its_time_is_up() {
     let made = rcgen::generate_simple_self_signed(["localhost".to_owned()]).unwrap();

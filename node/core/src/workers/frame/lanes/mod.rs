@@ -1,11 +1,13 @@
 //! Limits and back-off for each target outside the cluster, such as an HTTP endpoint or a function.
 //!
-//! A message enters its target's lane when the worker takes it, and then waits there for a
-//! [`Call`]. The worker takes no messages for a lane that is [busy](Lanes::busy).
+//! One slow or dead target must not use up a worker's capacity. So each target has a *lane*, which
+//! counts its messages and calls. A message enters the lane when the worker takes it from its
+//! queue, and then waits for a [`CallPermit`]. The worker takes no messages for a
+//! [busy](Lanes::busy) lane.
 //!
 //! A target that has failed many times in a row is *down*. It gets one call at a time, the probe,
 //! with growing pauses in between. Its messages stay in their queue, so the size of its backlog
-//! costs nothing. The worker counts their attempts by the length of the [`Outage`].
+//! costs nothing. The worker derives their attempt counts from the length of the [`TargetOutage`].
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -24,12 +26,12 @@ pub const CALLS_MAX: usize = 32;
 /// A target that has not answered for this long is slow. A lane is also busy if its rate would keep
 /// a message waiting for longer.
 const SLOW: Duration = Duration::from_secs(1);
-/// Failures in a row after which a target is down.
+/// The number of consecutive failures after which a target is down.
 const FAILURES_MAX: u32 = 10;
 /// The pause before the first probe. It doubles with each probe that fails.
 const PAUSE_MIN: Duration = Duration::from_secs(1);
-/// Idle lanes of targets that are down which count as busy, at most. Each is named in every command
-/// that takes messages. Messages of further lanes are taken and put back without a call.
+/// The most lanes that are reported as busy only because they wait for a probe. Every command that
+/// takes messages lists them. Messages of further lanes are taken and put back without a call.
 const PAUSED_MAX: usize = 256;
 /// An idle lane is forgotten when nothing has failed for this long.
 const MEMORY: Duration = Duration::from_secs(60);
@@ -61,7 +63,7 @@ pub struct Outage {
 /// Why a message gets no call.
 #[derive(Debug)]
 pub enum Denied {
-    /// The target has enough calls. The message may come back after this time.
+    /// The target is at its limit of calls. The message may be retried after this time.
     Busy(Duration),
     /// The target is down.
     Down(Outage),
@@ -83,7 +85,7 @@ struct State {
     messages: usize,
     calls: usize,
     calls_max: Option<usize>,
-    /// Since when the running calls have gone without an answer.
+    /// When the target last answered, or when its running calls began if that is later.
     silent_since: Option<Instant>,
     /// The target gets no call while this has a backlog.
     rate: RateLimiter,
@@ -92,11 +94,11 @@ struct State {
     pause: Duration,
     /// Messages that got no call because the target was down: a measure of its backlog.
     denied: u64,
-    /// See [`Place::drain`].
+    /// See [`LaneTicket::set_draining`].
     is_draining: bool,
 }
 
-/// A message's place in a lane, until it is dropped.
+/// Counts a message as being in a lane, until it is dropped.
 pub struct Place(Arc<Lane>);
 
 /// The permission for one call, until it is dropped.
@@ -125,7 +127,7 @@ impl Lanes {
         busy
     }
 
-    /// Gives a message a place in its target's lane.
+    /// Adds a message to its target's lane.
     pub fn enter(&self, target: &str) -> Place {
         let mut lanes = self.0.lock();
         let lane = lanes.entry(target.to_owned()).or_default().clone();
@@ -145,7 +147,7 @@ impl Place {
     /// Waits until the target may be called.
     ///
     /// # Errors
-    /// If that is not before `deadline`, or the target is down and no probe is due.
+    /// If no call is possible before `deadline`, or the target is down and no probe is due.
     pub async fn call(&self, limits: Limits, deadline: Instant) -> Result<Call<'_>, Denied> {
         let (lane, now) = (&*self.0, Instant::now());
         let start = lane.state.lock().next_start(now, limits.per_second_max);
@@ -165,7 +167,7 @@ impl Place {
                     is_probe: self.outage().is_some(),
                 });
             };
-            // Either way, the state decides again.
+            // After a wake or a timeout, the loop checks the state again.
             let _ = tokio::time::timeout_at(until, call_ended).await;
         }
     }
@@ -175,8 +177,8 @@ impl Place {
         self.0.state.lock().down().cloned()
     }
 
-    /// Says whether this message has run out of attempts. If so, the next oldest may have, too. So
-    /// the lane of a target that is down takes messages until one of them has attempts left.
+    /// Reports whether this message has used up its attempts. If so, the next oldest may have too.
+    /// The lane of a target that is down then keeps taking messages until one has attempts left.
     pub fn drain(&self, is_exhausted: bool) {
         let mut state = self.0.state.lock();
         state.is_draining = is_exhausted && state.down().is_some();
@@ -190,14 +192,14 @@ impl Drop for Place {
 }
 
 impl Call<'_> {
-    /// The target answered, even if it rejected the message.
+    /// Records that the target answered, even if it rejected the message. This ends any outage.
     pub fn answered(self) {
         let mut state = self.lane.state.lock();
         (state.failures, state.outage, state.pause) = (0, None, Duration::ZERO);
         (state.is_draining, state.silent_since) = (false, Some(Instant::now()));
     }
 
-    /// The call failed, and the target wants no other for `retry_after`. Returns whether this
+    /// Records a failed call, and blocks further calls for `retry_after`. Returns whether this
     /// failure is the first of a series.
     pub fn failed(self, reason: &str, retry_after: Duration) -> bool {
         let (mut state, now) = (self.lane.state.lock(), Instant::now());
@@ -239,7 +241,7 @@ impl State {
         start
     }
 
-    /// Counts a call and returns `None`, or returns until when to wait for another call's end.
+    /// Starts a call and returns `None`, or returns a deadline for waiting until another call ends.
     fn begin_call(&mut self, max: usize, deadline: Instant) -> Result<Option<Instant>, Denied> {
         let now = Instant::now();
         self.calls_max = Some(max);

@@ -1,3 +1,6 @@
+//! Tests the lanes' rate and concurrency limits, the probing of targets that are down, and which
+//! lanes are reported as busy. Paused tokio time makes the pauses exact.
+//!
 use futures::FutureExt;
 
 use super::*;
