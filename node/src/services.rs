@@ -6,12 +6,15 @@ use api::protocol::{Framing, Operation as _, Rejected};
 use bytes::Bytes;
 use http::request::Parts;
 use node_core::metrics::Declaration;
+use node_core::routing::kinds::KindHandlers;
+use node_core::routing::queue::QueueHandler;
 use node_core::service::{Backend, Call, Operation, Registry, Service};
 use node_firehose::FirehoseConfig;
 use node_kinesis::config::KinesisConfig;
 use node_s3::S3Config;
 use node_sns::config::SnsConfig;
 use node_sts::StsConfig;
+use raft::machine::MachineKind;
 
 /// A service's metrics and its constructor.
 type Entry = (&'static [&'static Declaration], fn(&Backend, &ServicesConfig) -> Box<dyn Service>);
@@ -93,6 +96,17 @@ pub struct ServicesConfig {
 impl Registry for ServicesConfig {
     fn start(&self, backend: &Backend) -> Vec<Box<dyn Service>> {
         SERVICES.iter().map(|(_, new)| new(backend, self)).collect()
+    }
+
+    fn kind_handlers(&self) -> KindHandlers {
+        KindHandlers(vec![
+            (MachineKind::Queue, Box::new(QueueHandler)),
+            (MachineKind::Shard, Box::new(node_streams::ShardHandler::default())),
+            (MachineKind::Items, Box::new(node_shared::ItemsHandler)),
+            (MachineKind::Series, Box::new(node_cloudwatch::SeriesHandler)),
+            (MachineKind::Video, Box::new(node_video::VideoHandler)),
+            (MachineKind::Catalog, Box::new(node_cluster::CatalogHandler)),
+        ])
     }
 
     fn metrics(&self) -> &'static [&'static Declaration] {

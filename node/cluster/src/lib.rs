@@ -12,3 +12,4 @@ mod placement;
 mod workers;
 
 pub use lifecycle::{Handle, open_store, run};
+pub use placement::candidates::CatalogHandler;

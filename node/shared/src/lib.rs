@@ -2,5 +2,8 @@
 
 pub mod code;
 pub mod items;
+mod items_handler;
 pub mod logs;
 pub mod records;
+
+pub use items_handler::ItemsHandler;

@@ -265,6 +265,11 @@ impl Machine {
         self.0.adds_reply(command)
     }
 
+    /// Whether clients repeat a throttled write in a new call, which is not recognised as a retry.
+    pub fn is_throttling_final(&self) -> bool {
+        self.0.is_throttling_final()
+    }
+
     /// The approximate bytes of client data, in memory or in files. Constant time.
     pub fn stored_bytes(&self) -> u64 {
         self.0.stored_bytes()
@@ -350,4 +355,9 @@ trait StateMachine: Any + Send + Sync {
 
     /// It has no default: a node throttles by this number, so every kind must count.
     fn memory_bytes(&self) -> u64;
+
+    /// A kind overrides this if its service reports throttling for each record of a call.
+    fn is_throttling_final(&self) -> bool {
+        false
+    }
 }

@@ -100,6 +100,7 @@ impl Core {
             polls.clone(),
             admission.clone(),
             accounts.clone(),
+            registry.kind_handlers(),
         );
         let router = Router::new(groups.clone(), peers.clone(), local.clone(), &config.limits);
         let stalls = Arc::new(Stalls::default());

@@ -4,10 +4,11 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use node_core::routing::candidates::THERE;
 use node_core::routing::catalog::CatalogView;
 use raft::types::NodeId;
 use tokio::time::Instant;
+
+use super::candidates::LIVE_WITHIN;
 
 /// The time of each node's last response to the catalog's leader.
 #[derive(Default)]
@@ -52,7 +53,7 @@ impl Liveness {
     /// heard from, because its predecessor may have found them dead.
     pub(crate) fn is_there(&self, node: NodeId) -> bool {
         let last = self.0.get(&node).and_then(|known| known.last);
-        last.is_some_and(|last| last.elapsed() < THERE)
+        last.is_some_and(|last| last.elapsed() < LIVE_WITHIN)
     }
 }
 
@@ -75,7 +76,7 @@ mod tests {
 
         look(&mut liveness, Some(Duration::from_secs(1)));
         assert!(liveness.is_there(NODE) && !liveness.is_dead(NODE, LONG));
-        tokio::time::advance(THERE).await;
+        tokio::time::advance(LIVE_WITHIN).await;
         // openraft forgets at a new election; what was heard before stays known.
         look(&mut liveness, None);
         assert!(!liveness.is_there(NODE) && !liveness.is_dead(NODE, LONG));

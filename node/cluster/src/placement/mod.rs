@@ -23,6 +23,7 @@ use tokio::task::coop::consume_budget;
 use tokio::time::MissedTickBehavior;
 use tokio_util::sync::CancellationToken;
 
+pub(crate) mod candidates;
 mod closing;
 mod epochs;
 pub(crate) mod full_leader;

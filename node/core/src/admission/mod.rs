@@ -18,7 +18,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use bytes::Bytes;
 use parking_lot::Mutex;
 use raft::group::{Group, Growth, ProposeError};
-use raft::machine::{Machine, MachineKind};
+use raft::machine::Machine;
 
 mod accounts;
 mod calls;
@@ -110,10 +110,10 @@ impl Admission {
         if growth == Growth::Allowed {
             return Ok(());
         }
-        // A retry is recognised only once its first attempt is applied. That matters most for a
-        // shard: its reply reports the records as not put, so the client makes a new call.
+        // A retry is recognised only once its first attempt is applied. If throttling is final, a
+        // retry that is throttled too early makes the client write the same data in a new call.
         let is_settled = group.is_ready_leader()
-            && !(group.kind() == MachineKind::Shard && group.has_unanswered());
+            && !(group.has_unanswered() && group.replica().read(Machine::is_throttling_final));
         if !group.replica().read(|machine| machine.adds_bytes(command)) {
             return Ok(());
         }

@@ -14,7 +14,6 @@ use raft::command::shard::{
     ReadRecords, Records, ShardAnswer, ShardCommand, ShardOp, ShardRejection, ShardReply,
 };
 use raft::command::topic::{List, Listed, TopicAnswer, TopicCommand, TopicOp, TopicReply};
-use raft::command::video::VideoReply;
 use raft::machine::Reply;
 use raft::types::{GroupId, NodeId};
 
@@ -155,17 +154,17 @@ impl InternalClient {
         }
     }
 
-    /// Executes a command on a video stream. `wait` is set for a query, and holds how long it may
-    /// wait for a fragment.
+    /// Executes an encoded command on a group of any kind, and decodes its reply. `wait` is set for
+    /// a receive, and holds how long it may wait for data.
     ///
     /// # Errors
     /// As for [`InternalClient::queue`].
-    pub async fn video(
+    pub async fn execute<R: Message + Default + 'static>(
         &self,
         group: GroupId,
         bytes: Bytes,
         wait: Option<Duration>,
-    ) -> Result<VideoReply, RouteError> {
+    ) -> Result<R, RouteError> {
         let command = Command { group, replicas: self.replicas(group), bytes, receive: wait };
         let reply = self.router.command(command).await?;
         reply.into_message().ok_or(RouteError::Unavailable(group))

@@ -7,7 +7,6 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures::FutureExt;
-use futures::future::BoxFuture;
 use futures::stream::{FuturesUnordered, StreamExt};
 use raft::group::{Group, ProposeError};
 use raft::peers::pb::frame::Body;
@@ -15,6 +14,7 @@ use raft::peers::pb::{Counts, CountsReply};
 use raft::types::{GroupId, NodeId};
 use tokio::time::{Instant, timeout_at};
 
+use super::kinds::Execution;
 use super::local::{Done, Local, WAKE_MAX};
 use super::long_polls::nothing;
 
@@ -58,12 +58,7 @@ impl Local {
     }
 
     /// Receives from a partition whose replica here is parked.
-    pub(super) fn receive_asleep(
-        self,
-        id: GroupId,
-        command: Bytes,
-        wait: Duration,
-    ) -> BoxFuture<'static, Result<Done, ProposeError>> {
+    pub(super) fn receive_asleep(self, id: GroupId, command: Bytes, wait: Duration) -> Execution {
         let received = async move {
             let begun = Instant::now();
             if self.stays_asleep(id, wait).await? {

@@ -23,6 +23,7 @@ use crate::access::{Credentials, Target};
 use crate::meters::Gauges;
 use crate::metrics::{Declaration, Page};
 use crate::routing::catalog::{CatalogView, Settings};
+use crate::routing::kinds::KindHandlers;
 use crate::routing::local::Callee;
 use crate::workers::Workers;
 
@@ -166,6 +167,9 @@ pub trait Service: std::any::Any + Dispatch + Send + Sync {
 pub trait Registry: Send + Sync {
     /// Creates the services, once the node belongs to a cluster.
     fn start(&self, backend: &Backend) -> Vec<Box<dyn Service>>;
+
+    /// Creates the handlers for the kinds of state machines, before the node opens its ports.
+    fn kind_handlers(&self) -> KindHandlers;
 
     /// The declarations of all metrics on `/metrics`.
     fn metrics(&self) -> &'static [&'static Declaration];

@@ -14,9 +14,11 @@ mod custom;
 mod permissions;
 mod publish;
 mod query;
+mod series_handler;
 mod store;
 
 use alarms::{Alarms, Policies, describe, ops};
+pub use series_handler::SeriesHandler;
 pub use store::Limits;
 
 /// The service.

@@ -33,6 +33,7 @@ mod store;
 mod streams;
 
 pub use metrics::METRICS;
+pub use store::VideoHandler;
 pub use streams::{Settings, VideoStream};
 
 type Context<'a> = node_core::service::Context<'a, Video>;

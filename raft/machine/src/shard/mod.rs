@@ -270,6 +270,10 @@ impl StateMachine for Shard {
         }
     }
 
+    fn is_throttling_final(&self) -> bool {
+        true
+    }
+
     fn level(&self) -> Level {
         self.level
     }

@@ -13,7 +13,7 @@ use crate::peers::pb::{CommandReply, Frame, Frames};
 
 /// Copying a shorter reply costs less than another write.
 const BYTES_MIN: usize = 256 << 10;
-/// The tags in `peer.proto` of `CommandReply.other`, `Frame.command_reply` and `Frames.frames`.
+/// The tags in `peer.proto` of `CommandReply.answer`, `Frame.command_reply` and `Frames.frames`.
 const TAGS: [u32; 3] = [5, 23, 1];
 
 /// The end of an encoded message.
@@ -30,7 +30,7 @@ pub(super) fn split_off(frames: &mut Frames) -> Option<Tail> {
         return None;
     };
     let reply = match &last.reply {
-        Some(Reply::Other(reply)) if reply.len() >= BYTES_MIN => reply.clone(),
+        Some(Reply::Answer(reply)) if reply.len() >= BYTES_MIN => reply.clone(),
         _ => return None,
     };
     let other_fields = [

@@ -26,7 +26,7 @@ fn append(call: u64, bytes: usize, deferrable: bool) -> Frame {
 }
 
 fn reply(call: u64, bytes: Bytes) -> Frame {
-    let reply = Some(pb::command_reply::Reply::Other(bytes));
+    let reply = Some(pb::command_reply::Reply::Answer(bytes));
     let body = Some(Body::CommandReply(pb::CommandReply { reply, waited_us: 300 }));
     Frame { call, group: 9, body }
 }

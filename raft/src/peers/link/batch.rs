@@ -88,8 +88,7 @@ pub(super) fn weight(frame: &Frame) -> usize {
         Some(Body::Append(append)) => append.entries.iter().map(|e| e.len()).sum(),
         Some(Body::Command(command)) => command.command.len(),
         Some(Body::CommandReply(pb::CommandReply {
-            reply: Some(Reply::Queue(bytes) | Reply::Other(bytes) | Reply::Catalog(bytes)),
-            ..
+            reply: Some(Reply::Answer(bytes)), ..
         })) => bytes.len(),
         Some(
             Body::ServiceCall(pb::ServiceCall { message, .. })
@@ -134,7 +133,7 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_long_reply_closes_its_message() {
         let (sender, mut queue) = mpsc::channel(8);
-        let reply = Some(Reply::Other(vec![0; BATCH_BYTES_MAX].into()));
+        let reply = Some(Reply::Answer(vec![0; BATCH_BYTES_MAX].into()));
         let body = Some(Body::CommandReply(pb::CommandReply { reply, waited_us: 0 }));
         sender.send(Frame { body, ..Frame::default() }).await.unwrap();
         sender.send(append(false)).await.unwrap();

@@ -335,9 +335,7 @@ impl Router {
         let waited = Duration::from_micros(waited_us);
         let done = |reply| Attempt::Done(Done { reply, waited });
         let reply = match reply {
-            command_reply::Reply::Queue(bytes)
-            | command_reply::Reply::Catalog(bytes)
-            | command_reply::Reply::Other(bytes) => Reply::encoded(bytes),
+            command_reply::Reply::Answer(bytes) => Reply::encoded(bytes),
             command_reply::Reply::Error(error) => {
                 return match error.reason() {
                     Reason::NotLeader => {

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use raft::machine::MachineKind;
 use raft::types::{GroupId, NodeId};
 
 use super::{Command, Router};
@@ -70,10 +69,7 @@ impl Router {
         let parked = self.groups.parked_messages(command.group);
         command.receive.is_some_and(|wait| !wait.is_zero())
             && parked.is_some_and(|messages| messages.count == 0)
-            && !matches!(
-                self.local.kind(command.group),
-                Some(MachineKind::Shard | MachineKind::Video)
-            )
+            && self.local.kinds.of_receive(self.local.kind(command.group)).waits_while_parked()
     }
 
     /// Chooses the hinted node, the leader that this replica knows, or each replica in turn. A long

@@ -1,7 +1,7 @@
 //! `SubscribeToShard`: streams records as they arrive, for at most five minutes.
 //!
 //! A consumer has one subscription per shard. The shard's leader tracks the current one
-//! (`routing::readers`), and each read names its subscription.
+//! (`node_streams::read_limits`), and each read names its subscription.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,11 +18,11 @@ use node_core::access::Requester;
 use node_core::meters::Meters;
 use node_core::routing::catalog::Partition;
 use node_core::routing::internal_client::InternalClient;
-use node_core::routing::readers;
 use node_core::routing::router::RouteError;
 use node_core::sealing::Sealer;
 use node_core::service::Streamed;
 use node_streams::meters::{Meter, Read};
+use node_streams::read_limits;
 use node_streams::{Stream as StreamType, StreamView, StreamViewExt, stream_key};
 use raft::command::catalog::ShardRecord;
 use raft::command::shard as pb;
@@ -185,7 +185,8 @@ impl Subscription {
             }
         }
         if let Some(given) = &self.given {
-            tokio::time::sleep(given.backlog(Instant::now()).saturating_sub(readers::BURST)).await;
+            tokio::time::sleep(given.backlog(Instant::now()).saturating_sub(read_limits::BURST))
+                .await;
         }
         let left = self.until.saturating_duration_since(Instant::now());
         if left.is_zero() {
@@ -224,7 +225,7 @@ impl Subscription {
         let span = read.span.unwrap_or_default();
         let Read { bytes, behind_ms: behind, .. } = Read::of(&read);
         if let Some(given) = &mut self.given {
-            given.charge(Instant::now(), readers::of_bytes(bytes));
+            given.charge(Instant::now(), read_limits::read_duration(bytes));
         }
         let stream = stream_key(&self.consumer.stream);
         let shard = ShardId(self.shard.number);

@@ -26,9 +26,11 @@ use tokio::time::Instant;
 use crate::Video;
 use crate::streams::{KEY_ERRORS, Settings, VideoStream};
 
+mod handler;
 mod reader;
 mod writer;
 
+pub use handler::VideoHandler;
 pub(crate) use reader::ReadBudget;
 pub(crate) use writer::{Closing, Writer};
 
@@ -99,17 +101,17 @@ impl Store {
     async fn execute(&self, op: VideoOp, wait: Option<Duration>) -> Result<VideoReply> {
         let (command, begun, mut attempt) = (VideoCommand::encoded(op), Instant::now(), 0);
         loop {
-            let (error, wait_max) = match self.client.video(self.group, command.clone(), wait).await
-            {
-                Ok(reply) => return Ok(reply),
-                Err(RouteError::NoSuchGroup(_)) => return Err(StoreError::Deleted),
-                Err(RouteError::Damaged(_)) => return Err(StoreError::Damaged),
-                Err(RouteError::Busy(_)) => (StoreError::Throttled, THROTTLED_MAX),
-                Err(RouteError::Unavailable(_)) if wait.is_none() => {
-                    (StoreError::Unavailable, OUTAGE_MAX)
-                }
-                Err(_) => return Err(StoreError::Unavailable),
-            };
+            let (error, wait_max) =
+                match self.client.execute(self.group, command.clone(), wait).await {
+                    Ok(reply) => return Ok(reply),
+                    Err(RouteError::NoSuchGroup(_)) => return Err(StoreError::Deleted),
+                    Err(RouteError::Damaged(_)) => return Err(StoreError::Damaged),
+                    Err(RouteError::Busy(_)) => (StoreError::Throttled, THROTTLED_MAX),
+                    Err(RouteError::Unavailable(_)) if wait.is_none() => {
+                        (StoreError::Unavailable, OUTAGE_MAX)
+                    }
+                    Err(_) => return Err(StoreError::Unavailable),
+                };
             if begun.elapsed() >= wait_max {
                 return Err(error);
             }

@@ -119,6 +119,10 @@ pub enum ResourceType {
 }
 
 impl ResourceType {
+    /// The types whose machines have [`LogPolicy::is_bulk`](crate::LogPolicy::is_bulk). Together
+    /// they may take only a share of each disk.
+    pub const BULK: [ResourceType; 1] = [ResourceType::VideoStream];
+
     /// Whether a transaction can write it: IAM's records, and applications and video streams to
     /// delete them by version.
     pub(crate) fn allows_transactions(self) -> bool {

@@ -14,81 +14,83 @@ use raft::env::RateLimiter;
 use raft::types::GroupId;
 use tokio::time::Instant;
 
-/// Calls per second.
-const CALLS: u32 = 5;
-/// Bytes per second. A single call may return more, which delays the following calls.
-pub(crate) const BYTES_PER_SECOND: u64 = 2 << 20;
-/// Readers may be this far ahead of their rates.
+/// The calls that the readers without a subscription share at one shard.
+const CALLS_PER_SECOND: u32 = 5;
+/// The bytes that they share. One call may return more, which delays the following calls.
+const BYTES_PER_SECOND: u64 = 2 << 20;
+/// ShardReaders may be this far ahead of their rates.
 pub const BURST: Duration = Duration::from_secs(1);
 /// On AWS, a consumer can take over its own subscription once that is this old.
-const TAKEN_OVER_AFTER_MS: u64 = 5_000;
-/// A subscription reads more often than this.
-const FORGOTTEN_AFTER: Duration = Duration::from_secs(15);
+const TAKEOVER_AGE_MS: u64 = 5_000;
+/// The state of a subscription or a shard is dropped after this time without a read. A live
+/// subscription reads more often.
+const IDLE_TIMEOUT: Duration = Duration::from_secs(15);
 
-/// The readers of all shards.
+/// The read limits and the subscriptions of all shards that this node leads.
 #[derive(Default)]
-pub(super) struct Readers(Mutex<BTreeMap<GroupId, OfShard>>);
+pub(crate) struct ShardReaders(Mutex<BTreeMap<GroupId, ReaderState>>);
 
-struct OfShard {
+struct ReaderState {
     calls: RateLimiter,
     bytes: RateLimiter,
+    /// Each consumer's active subscription, and the time of its last read.
     subscriptions: Vec<(Subscription, Instant)>,
     used: Instant,
 }
 
-/// How long a shard needs to give this many bytes at its read limit.
-pub fn of_bytes(bytes: u64) -> Duration {
+/// The time that reading this many bytes takes at a shard's read limit.
+pub fn read_duration(bytes: u64) -> Duration {
     Duration::from_secs_f64(bytes as f64 / BYTES_PER_SECOND as f64)
 }
 
-impl Readers {
-    /// Checks whether a reader may read now.
-    pub(super) fn admit(
+impl ShardReaders {
+    /// Counts a call towards the shard's limit, or checks that its subscription is the active one.
+    pub(crate) fn admit(
         &self,
         shard: GroupId,
-        question: &ReadRecords,
+        request: &ReadRecords,
     ) -> Result<(), ShardRejection> {
-        if question.subscription.is_none() && !question.is_limited {
+        if request.subscription.is_none() && !request.is_limited {
             return Ok(());
         }
         self.with(shard, |readers| {
-            if let Some(subscription) = question.subscription {
+            if let Some(subscription) = request.subscription {
                 return readers.subscribe(subscription);
             }
             let now = Instant::now();
             if readers.calls.backlog(now).max(readers.bytes.backlog(now)) >= BURST {
                 return Err(ShardRejection::Throttled);
             }
-            readers.calls.charge(now, Duration::from_secs(1) / CALLS);
+            readers.calls.charge(now, Duration::from_secs(1) / CALLS_PER_SECOND);
             Ok(())
         })
     }
 
     /// Records the bytes returned to a reader. Rejects a subscription that has been replaced
     /// meanwhile.
-    pub(super) fn give(
+    pub(crate) fn record_reply(
         &self,
         shard: GroupId,
-        question: &ReadRecords,
+        request: &ReadRecords,
         records: &Records,
     ) -> Result<(), ShardRejection> {
-        if let Some(subscription) = question.subscription {
+        if let Some(subscription) = request.subscription {
             return self.with(shard, |readers| readers.subscribe(subscription));
         }
-        if question.is_limited {
-            let given = of_bytes(bytes(records));
-            self.with(shard, |readers| readers.bytes.charge(Instant::now(), given));
+        if request.is_limited {
+            let duration = read_duration(bytes(records));
+            self.with(shard, |readers| readers.bytes.charge(Instant::now(), duration));
         }
         Ok(())
     }
 
-    fn with<R>(&self, shard: GroupId, change: impl FnOnce(&mut OfShard) -> R) -> R {
+    fn with<R>(&self, shard: GroupId, change: impl FnOnce(&mut ReaderState) -> R) -> R {
         let mut shards = self.0.lock();
         let now = Instant::now();
         if !shards.contains_key(&shard) {
-            shards.retain(|_, readers| readers.used + FORGOTTEN_AFTER > now);
+            shards.retain(|_, readers| readers.used + IDLE_TIMEOUT > now);
         }
-        let readers = shards.entry(shard).or_insert_with(|| OfShard {
+        let readers = shards.entry(shard).or_insert_with(|| ReaderState {
             calls: RateLimiter::default(),
             bytes: RateLimiter::default(),
             subscriptions: Vec::new(),
@@ -99,21 +101,21 @@ impl Readers {
     }
 }
 
-impl OfShard {
-    /// Checks that a subscription is active. It stays active until its consumer subscribes again,
-    /// which is not allowed immediately.
+impl ReaderState {
+    /// Makes `new` its consumer's active subscription. It can replace only a subscription that
+    /// began at least [`TAKEOVER_AGE_MS`] earlier.
     fn subscribe(&mut self, new: Subscription) -> Result<(), ShardRejection> {
         let now = Instant::now();
         let others = &mut self.subscriptions;
-        others.retain(|(_, heard)| *heard + FORGOTTEN_AFTER > now);
+        others.retain(|(_, last_read)| *last_read + IDLE_TIMEOUT > now);
         let known = others.iter().position(|(known, _)| known.consumer == new.consumer);
-        let known = known.map(|place| others.swap_remove(place));
-        if let Some((known, heard)) = known
+        let known = known.map(|index| others.swap_remove(index));
+        if let Some((known, last_read)) = known
             && known.id != new.id
         {
-            let is_in_time = known.began_ms + TAKEN_OVER_AFTER_MS <= new.began_ms;
-            if !is_in_time || new.has_ended {
-                others.push((known, heard));
+            let may_take_over = known.began_ms + TAKEOVER_AGE_MS <= new.began_ms;
+            if !may_take_over || new.has_ended {
+                others.push((known, last_read));
                 return match new.has_ended {
                     true => Ok(()),
                     false => Err(ShardRejection::Subscribed),
@@ -127,7 +129,7 @@ impl OfShard {
     }
 }
 
-/// The bytes of data and partition keys.
+/// The bytes that count towards the limit: the data before encryption, and the partition keys.
 fn bytes(records: &Records) -> u64 {
     let records = records.records.iter();
     records
@@ -153,15 +155,15 @@ mod tests {
         Subscription { consumer, began_ms, id, has_ended: false }
     }
 
-    fn admit(readers: &Readers, subscription: Subscription) -> Result<(), ShardRejection> {
-        let question = ReadRecords { subscription: Some(subscription), ..ReadRecords::default() };
-        readers.admit(SHARD, &question)
+    fn admit(readers: &ShardReaders, subscription: Subscription) -> Result<(), ShardRejection> {
+        let request = ReadRecords { subscription: Some(subscription), ..ReadRecords::default() };
+        readers.admit(SHARD, &request)
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_shard_answers_five_calls_a_second() {
-        let readers = Readers::default();
-        for _ in 0..CALLS {
+        let readers = ShardReaders::default();
+        for _ in 0..CALLS_PER_SECOND {
             assert_eq!(readers.admit(SHARD, &limited()), Ok(()));
         }
         assert_eq!(readers.admit(SHARD, &limited()), Err(ShardRejection::Throttled));
@@ -174,13 +176,13 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn after_a_long_answer_the_next_calls_wait() {
-        let readers = Readers::default();
+        let readers = ShardReaders::default();
         let long = Records {
             records: vec![Record { data: vec![0; 10 << 20].into(), ..Record::default() }],
             ..Records::default()
         };
         assert_eq!(readers.admit(SHARD, &limited()), Ok(()));
-        assert_eq!(readers.give(SHARD, &limited(), &long), Ok(()));
+        assert_eq!(readers.record_reply(SHARD, &limited(), &long), Ok(()));
         tokio::time::advance(Duration::from_millis(3_900)).await;
         assert_eq!(readers.admit(SHARD, &limited()), Err(ShardRejection::Throttled));
         tokio::time::advance(Duration::from_millis(200)).await;
@@ -189,7 +191,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_consumer_has_one_subscription() {
-        let readers = Readers::default();
+        let readers = ShardReaders::default();
         let (first, second) = (of(1, 10, 1_000), of(1, 11, 6_000));
         assert_eq!(admit(&readers, first), Ok(()));
         assert_eq!(admit(&readers, of(2, 20, 1_000)), Ok(()), "another consumer");
@@ -197,14 +199,14 @@ mod tests {
         assert_eq!(admit(&readers, first), Ok(()));
         assert_eq!(admit(&readers, second), Ok(()));
         assert_eq!(admit(&readers, first), Err(ShardRejection::Subscribed), "taken over");
-        // An ended subscription blocks no other. To end one that was replaced changes nothing.
+        // An ended subscription blocks no other. Ending a replaced one changes nothing.
         let ended = |subscription| Subscription { has_ended: true, ..subscription };
         assert_eq!(admit(&readers, ended(first)), Ok(()));
         assert_eq!(admit(&readers, of(1, 13, 6_100)), Err(ShardRejection::Subscribed));
         assert_eq!(admit(&readers, ended(second)), Ok(()));
         assert_eq!(admit(&readers, of(1, 13, 6_100)), Ok(()));
-        // Nor is one that is not heard of any more.
-        tokio::time::advance(FORGOTTEN_AFTER).await;
+        // A subscription that has stopped reading blocks no other either.
+        tokio::time::advance(IDLE_TIMEOUT).await;
         assert_eq!(admit(&readers, of(1, 14, 6_200)), Ok(()));
         assert_eq!(readers.0.lock().len(), 1);
     }
