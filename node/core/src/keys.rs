@@ -25,6 +25,18 @@ pub trait KeyService: Send + Sync {
 
     /// Decrypts [`DataKey::wrapped`]. The requester needs `kms:Decrypt`.
     fn decrypt<'a>(&'a self, usage: KeyUse<'a>, wrapped: &'a [u8]) -> Asked<'a, DataKey>;
+
+    /// How the service of this name in ARNs uses data keys. `None` if it seals nothing.
+    fn sealing_rules(&self, service: &str) -> Option<SealingRules>;
+}
+
+/// How one service uses data keys on AWS. Key policies can depend on these rules.
+#[derive(Clone, Copy)]
+pub struct SealingRules {
+    /// The name of the resource's ARN in the encryption context, such as `aws:sqs:arn`.
+    pub context_key: &'static str,
+    /// Whether it decrypts each new data key, so that its senders need `kms:Decrypt` too.
+    pub verifies_data_keys: bool,
 }
 
 /// An answer of KMS, once it is ready.

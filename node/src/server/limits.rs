@@ -70,7 +70,7 @@ impl LimitFlags {
         Marks {
             disk_high_percent: high,
             disk_low_percent: low,
-            video_disk_bytes: self.video_disk_bytes,
+            bulk_disk_bytes: self.video_disk_bytes,
             memory_limit_bytes: self.memory_limit_bytes.map(memory),
         }
     }

@@ -270,6 +270,16 @@ impl Machine {
         self.0.is_throttling_final()
     }
 
+    /// Whether the next command would drop blocks that are beyond the retention at `now`.
+    pub fn has_expired_blocks(&self, now: Millis) -> bool {
+        self.0.has_expired_blocks(now)
+    }
+
+    /// A command that only drops expired blocks. `None` for a kind that does not expire by block.
+    pub fn expire_command(&self) -> Option<Bytes> {
+        self.0.expire_command()
+    }
+
     /// The approximate bytes of client data, in memory or in files. Constant time.
     pub fn stored_bytes(&self) -> u64 {
         self.0.stored_bytes()
@@ -359,5 +369,14 @@ trait StateMachine: Any + Send + Sync {
     /// A kind overrides this if its service reports throttling for each record of a call.
     fn is_throttling_final(&self) -> bool {
         false
+    }
+
+    /// A kind that expires whole blocks overrides this and `expire_command`.
+    fn has_expired_blocks(&self, _now: Millis) -> bool {
+        false
+    }
+
+    fn expire_command(&self) -> Option<Bytes> {
+        None
     }
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context;
-use node_core::admission;
+use node_core::admission::{self, BulkUsage};
 use node_core::edge::http::Gate;
 use node_core::workers::Workers;
 use node_core::workers::expiry::Expiry;
@@ -68,7 +68,7 @@ impl Core {
         ));
         tasks.spawn(admission::watch(
             (self.admission.clone(), self.router.accounts().clone()),
-            self.watched.clone(),
+            (self.watched.clone(), warn_of_throttled_video),
             self.config.marks,
             self.env.clone(),
             data_dir,
@@ -242,4 +242,15 @@ impl Member {
         };
         tasks.spawn(starting.achieve(end.clone()));
     }
+}
+
+/// Video is the only bulk data, so the warning names it and its flag.
+fn warn_of_throttled_video(usage: BulkUsage) {
+    let cause = if usage.is_share_full {
+        "it has reached --video-disk-bytes"
+    } else {
+        "this node's disk is nearly full"
+    };
+    let BulkUsage { bytes, limit_bytes, .. } = usage;
+    tracing::warn!(bytes, limit_bytes, "video is throttled: {cause}");
 }

@@ -10,7 +10,7 @@ pub struct Marks {
     /// Throttling ends at this file system usage, in percent.
     pub disk_low_percent: u64,
     /// The bytes that video streams may store. Defaults to half of the file system.
-    pub video_disk_bytes: Option<u64>,
+    pub bulk_disk_bytes: Option<u64>,
     /// The process's memory limit. Defaults to that of the cgroup or the machine.
     pub memory_limit_bytes: Option<u64>,
 }
@@ -20,7 +20,7 @@ impl Default for Marks {
         Marks {
             disk_high_percent: 90,
             disk_low_percent: 85,
-            video_disk_bytes: None,
+            bulk_disk_bytes: None,
             memory_limit_bytes: None,
         }
     }

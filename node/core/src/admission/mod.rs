@@ -21,21 +21,21 @@ use raft::group::{Group, Growth, ProposeError};
 use raft::machine::Machine;
 
 mod accounts;
+mod bulk;
 mod calls;
 mod largest;
 mod limits;
 mod marks;
 mod replies;
 mod usage;
-mod video;
 mod watch;
 
 pub use accounts::{Accounts, LimitUse};
+pub use bulk::BulkUsage;
 pub(crate) use calls::{Throttled, Turn};
 pub use limits::DefaultLimits;
 pub use marks::Marks;
 use replies::{OverShare, Stopped};
-pub use video::VideoUsage;
 pub use watch::{Watched, watch};
 
 /// The parts of a node that are above their high watermark.

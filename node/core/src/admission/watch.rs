@@ -17,9 +17,9 @@ use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 use super::accounts::{Accounts, Measured};
+use super::bulk::{BulkShare, BulkUsage};
 use super::marks::{self, Bounds, Gauge, Marks};
 use super::usage::Usage;
-use super::video::{VideoShare, VideoUsage};
 use super::{Admission, Full, largest, replies};
 
 /// The interval between disk checks. The disk must not be able to fill up from the high watermark
@@ -41,7 +41,7 @@ struct Found {
     space: Option<Space>,
     memory_bytes: u64,
     memory_limit_bytes: Option<u64>,
-    video: VideoUsage,
+    bulk: BulkUsage,
     throttles_accounts: bool,
 }
 
@@ -51,9 +51,9 @@ impl Watched {
         self.0.lock().throttles_accounts
     }
 
-    /// How much of its share of the disk video uses.
-    pub fn video(&self) -> VideoUsage {
-        self.0.lock().video
+    /// How much of its share of the disk bulk uses.
+    pub fn bulk(&self) -> BulkUsage {
+        self.0.lock().bulk
     }
 
     /// The bytes of cached replies beyond which writes are throttled.
@@ -74,7 +74,7 @@ impl Watched {
 /// Never fails. The signature matches the node's other tasks.
 pub async fn watch(
     (admission, accounts): (Arc<Admission>, Arc<Accounts>),
-    watched: Watched,
+    (watched, on_bulk_throttled): (Watched, fn(BulkUsage)),
     marks: Marks,
     env: Env,
     data_dir: PathBuf,
@@ -96,13 +96,13 @@ pub async fn watch(
     let (mut usage, mut of_cluster) = (Usage::new(&groups), Full::default());
     // One bit of `late` for each of the last checks.
     let (mut late, mut logged_bytes) = (0_u8, 0);
-    let mut video = VideoShare::default();
+    let mut bulk = BulkShare::new(on_bulk_throttled);
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
         worker.wake();
         late = late << 1 | u8::from(lag().await > LAG_MAX);
         let (space, before) = (watched.0.lock().space, (disk.full, groups.is_pressed()));
         let disk_room =
-            space.map(|it| look_at_disk(&mut disk, &marks, &groups, it, watched.video()));
+            space.map(|it| look_at_disk(&mut disk, &marks, &groups, it, watched.bulk()));
         let (disk_bytes, logged) = (space.map(|it| it.total_bytes), groups.wal().stats().bytes);
         let is_burst = |all: u64| logged.saturating_sub(logged_bytes) > all / BURST_PARTS;
         let is_due = looks.is_multiple_of(MEMORY_LOOKS)
@@ -110,7 +110,7 @@ pub async fn watch(
             || limit.into_iter().chain(disk_bytes).any(is_burst);
         if is_due {
             logged_bytes = logged;
-            video.measure(&groups).await;
+            bulk.measure(&groups).await;
             usage.measure(&groups).await;
             admission.over_share.set(usage.replies.over_share(replies::budget_bytes(limit)));
             usage.replies.expire(&groups);
@@ -135,9 +135,9 @@ pub async fn watch(
                 disk_bytes,
             });
         }
-        let of_video = video.look(&marks, space, groups.wal().segment_bytes());
-        watched.0.lock().video = of_video;
-        report(&admission, &groups, [disk, memory], &video, space, (of_cluster, is_due)).await;
+        let bulk_usage = bulk.look(&marks, space, groups.wal().segment_bytes());
+        watched.0.lock().bulk = bulk_usage;
+        report(&admission, &groups, [disk, memory], &bulk, space, (of_cluster, is_due)).await;
         looks = looks.wrapping_add(1);
     }
     Ok(())
@@ -157,7 +157,7 @@ fn look_at_disk(
     marks: &Marks,
     groups: &Groups,
     space: Space,
-    video: VideoUsage,
+    bulk: BulkUsage,
 ) -> Option<u64> {
     let bounds = marks.disk(space, groups.wal().segment_bytes());
     let used = space.total_bytes.saturating_sub(space.free_bytes);
@@ -170,19 +170,19 @@ fn look_at_disk(
     }
     // The log's contents may have to be written once more before they can be purged.
     groups.press(used.saturating_add(groups.wal().used_bytes()) >= bounds.low);
-    report_free(groups, space, bounds, video);
+    report_free(groups, space, bounds, bulk);
     let room = if disk.full { bounds.hard.saturating_sub(used) } else { u64::MAX };
     (disk.full || groups.is_pressed()).then_some(room)
 }
 
 /// Records what the disk can still take.
-fn report_free(groups: &Groups, space: Space, bounds: Bounds, video: VideoUsage) {
+fn report_free(groups: &Groups, space: Space, bounds: Bounds, bulk: BulkUsage) {
     let used = space.total_bytes.saturating_sub(space.free_bytes);
     let free = FreeSpace {
         bytes: bounds.low.saturating_sub(used),
-        bulk_bytes: match video.is_throttled {
+        bulk_bytes: match bulk.is_throttled {
             true => 0,
-            false => video.limit_bytes.unwrap_or(u64::MAX).saturating_sub(video.bytes),
+            false => bulk.limit_bytes.unwrap_or(u64::MAX).saturating_sub(bulk.bytes),
         },
     };
     groups.shortages().report_free(groups.me(), free);
@@ -197,7 +197,7 @@ async fn report(
     admission: &Admission,
     groups: &Groups,
     [disk, memory]: [Gauge; 2],
-    video: &VideoShare,
+    bulk: &BulkShare,
     space: Option<Space>,
     (of_cluster, is_stale): (Full, bool),
 ) {
@@ -209,12 +209,12 @@ async fn report(
         let on_disk = if is_log_short { 0 } else { on_disk };
         let free_bytes = on_disk.saturating_add(groups.wal().free_bytes());
         Some(Shortage::Full { free_bytes, only_memory: !full.disk })
-    } else if full.any() || video.is_throttled() {
+    } else if full.any() || bulk.is_throttled() {
         match groups.shortages().of(groups.me()) {
             known @ Some(Shortage::Largest(_)) if !is_stale && full == admission.own() => known,
             _ => {
                 let mut throttled = largest::groups(groups, of_cluster).await;
-                throttled.extend(video.throttled());
+                throttled.extend(bulk.throttled());
                 Some(Shortage::Largest(throttled))
             }
         }

@@ -20,10 +20,9 @@ use crate::admission::{DefaultLimits, Marks};
 
 pub mod errors;
 mod fit_disk;
-mod quotas;
 
 pub use fit_disk::fit_disk;
-pub use quotas::Quotas;
+pub use raft::command::catalog::Quotas;
 
 /// The configuration of one node, without that of its services.
 #[derive(Clone, Debug)]

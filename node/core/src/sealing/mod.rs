@@ -13,7 +13,7 @@ use raft::command::catalog::ResourceType;
 use ring::aead::LessSafeKey;
 
 use crate::access::Requester;
-use crate::keys::{KeyError, KeyUse, KmsHandle};
+use crate::keys::{KeyError, KeyService, KeyUse, KmsHandle, SealingRules};
 use crate::routing::catalog::CatalogView;
 
 mod cache;
@@ -123,13 +123,12 @@ impl Sealer {
     ) -> Result<SealingKey, KeyError> {
         let key_arn = &self.resolve(encryption).await?;
         let invalid = || KeyError::InvalidCiphertext(key_arn.clone());
-        let (service, name) = context_of(&encryption.resource).ok_or_else(invalid)?;
-        let usage =
-            KeyUse { key_arn, requester, service, context: &[(name, &encryption.resource)] };
         let kms = self.kms.service(key_arn)?;
+        let (service, rules) = rules_of(kms, &encryption.resource).ok_or_else(invalid)?;
+        let context = &[(rules.context_key, encryption.resource.as_str())];
+        let usage = KeyUse { key_arn, requester, service, context };
         let key = kms.generate_data_key(usage).await?;
-        // On AWS, SQS and SNS verify a new data key, so their senders need `kms:Decrypt` too.
-        if !service.starts_with("kinesis") {
+        if rules.verifies_data_keys {
             kms.decrypt(usage, &key.wrapped).await?;
         }
         SealingKey::new(key_arn, &encryption.resource, &key).ok_or_else(invalid)
@@ -183,24 +182,19 @@ impl Opener<'_> {
             return Ok(key);
         }
         let invalid = || KeyError::InvalidCiphertext(key_arn.to_owned());
-        let (service, name) = context_of(envelope.resource).ok_or_else(invalid)?;
-        let usage = KeyUse { key_arn, requester, service, context: &[(name, envelope.resource)] };
-        let key = sealer.kms.service(key_arn)?.decrypt(usage, envelope.wrapped).await?;
+        let kms = sealer.kms.service(key_arn)?;
+        let (service, rules) = rules_of(kms, envelope.resource).ok_or_else(invalid)?;
+        let context = &[(rules.context_key, envelope.resource)];
+        let usage = KeyUse { key_arn, requester, service, context };
+        let key = kms.decrypt(usage, envelope.wrapped).await?;
         Ok(sealer.opening.insert(slot, envelope::cipher(&key)))
     }
 }
 
-/// A resource's service, and the name that AWS gives its ARN in the encryption context.
-fn context_of(resource: &str) -> Option<(&'static str, &'static str)> {
+/// The service in a resource's ARN, and how that service uses data keys.
+fn rules_of<'a>(kms: &dyn KeyService, resource: &'a str) -> Option<(&'a str, SealingRules)> {
     let service = Arn::parse(resource)?.service;
-    let all = [
-        ("sqs", "aws:sqs:arn"),
-        ("sns", "aws:sns:topicArn"),
-        ("kinesis", "aws:kinesis:arn"),
-        ("kinesisvideo", "aws:kinesisvideo:arn"),
-        ("firehose", "aws:firehose:arn"),
-    ];
-    all.into_iter().find(|(known, _)| *known == service)
+    Some((service, kms.sealing_rules(service)?))
 }
 
 /// A service's own errors for a key that cannot be used.

@@ -33,7 +33,7 @@ impl Services {
         if !is_anonymous && !connection.verify(account, body) {
             return Err(call.framing.throttled());
         }
-        if is_root_in_iam(call, requester) {
+        if is_exempt_from_limits(service, requester) {
             return Ok(None);
         }
         let may_wait = service.may_wait(call.operation.0.name);
@@ -46,8 +46,8 @@ impl Services {
 }
 
 /// Whether the cluster's root user calls IAM. No limit applies, because that is how one is lifted.
-pub(super) fn is_root_in_iam(call: &Call, requester: &Requester) -> bool {
-    call.framing.service.signing_name == "iam"
+pub(super) fn is_exempt_from_limits(service: &dyn Service, requester: &Requester) -> bool {
+    service.manages_accounts()
         && matches!(requester.identity.principal, Principal::Root { .. })
         && requester.account() == Some(CLUSTER_ACCOUNT)
 }

@@ -18,7 +18,7 @@ use raft::planted::{Bug, planted};
 use raft::types::{GroupId, NodeId};
 
 use super::Request;
-use super::admit::is_root_in_iam;
+use super::admit::is_exempt_from_limits;
 use crate::routing::catalog::{Partition, Resource, View};
 use crate::routing::router::{Command, RouteError};
 
@@ -207,7 +207,7 @@ impl Request<'_> {
     /// Whether the call must work even if the catalog is full.
     fn needs_no_room(&self) -> bool {
         REMOVALS.iter().any(|verb| self.call.operation.0.name.starts_with(verb))
-            || is_root_in_iam(&self.call, &self.requester)
+            || is_exempt_from_limits(self.addressee, &self.requester)
     }
 
     /// Rejects a new resource in a region that the operator has not listed. Existing ones stay

@@ -82,6 +82,12 @@ pub trait Service: std::any::Any + Dispatch + Send + Sync {
         false
     }
 
+    /// Whether this service changes the limits of accounts. No limit applies when the cluster's
+    /// root user calls it, so that a limit can always be lifted.
+    fn manages_accounts(&self) -> bool {
+        false
+    }
+
     /// What an access key stands for, if this service issued it and it is active. The answer may
     /// depend only on the local catalog, because it is cached until that changes.
     fn credentials(

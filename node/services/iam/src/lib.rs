@@ -30,6 +30,10 @@ type Result<T = ()> = std::result::Result<T, ApiError>;
 pub struct Iam;
 
 impl Service for Iam {
+    fn manages_accounts(&self) -> bool {
+        true
+    }
+
     fn credentials(
         &self,
         backend: &Backend,

@@ -2,7 +2,7 @@
 
 use api_kms::{EncryptionContext, KeyRef, policy};
 use node_core::access::Mode;
-use node_core::keys::{Asked, DATA_KEY_BYTES, DataKey, KeyError, KeyService, KeyUse};
+use node_core::keys::{Asked, DATA_KEY_BYTES, DataKey, KeyError, KeyService, KeyUse, SealingRules};
 
 use crate::cipher;
 use crate::key::Key;
@@ -38,6 +38,18 @@ impl KeyService for DataKeys {
                 plaintext.try_into().map_err(|_| KeyError::InvalidCiphertext(key.arn()))?;
             Ok(DataKey { plaintext, wrapped: wrapped.to_vec() })
         }))
+    }
+
+    fn sealing_rules(&self, service: &str) -> Option<SealingRules> {
+        let (context_key, verifies_data_keys) = match service {
+            "sqs" => ("aws:sqs:arn", true),
+            "sns" => ("aws:sns:topicArn", true),
+            "kinesis" => ("aws:kinesis:arn", false),
+            "kinesisvideo" => ("aws:kinesisvideo:arn", false),
+            "firehose" => ("aws:firehose:arn", true),
+            _ => return None,
+        };
+        Some(SealingRules { context_key, verifies_data_keys })
     }
 }
 

@@ -29,7 +29,7 @@ use crate::base::payload::Stored;
 use crate::command::Batch;
 use crate::command::buffer::Buffer;
 use crate::command::shard::{
-    Configure, Done, Placed, PutRecords, RecordEntry, ShardAnswer, ShardCommand, ShardOp,
+    Configure, Done, Expire, Placed, PutRecords, RecordEntry, ShardAnswer, ShardCommand, ShardOp,
     ShardRejection, ShardReply,
 };
 use crate::feature_level::Level;
@@ -272,6 +272,14 @@ impl StateMachine for Shard {
 
     fn is_throttling_final(&self) -> bool {
         true
+    }
+
+    fn has_expired_blocks(&self, now: Millis) -> bool {
+        self.has_expired(now)
+    }
+
+    fn expire_command(&self) -> Option<Bytes> {
+        Some(ShardCommand::own(ShardOp::Expire(Expire {})))
     }
 
     fn level(&self) -> Level {

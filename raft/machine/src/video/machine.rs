@@ -103,6 +103,14 @@ impl StateMachine for Video {
         LogPolicy { checkpoint_bytes_max: Some(768 << 10), is_bulk: true, ..LogPolicy::default() }
     }
 
+    fn has_expired_blocks(&self, now: Millis) -> bool {
+        self.has_expired(now)
+    }
+
+    fn expire_command(&self) -> Option<Bytes> {
+        Some(VideoCommand::encoded(VideoOp::Expire(())))
+    }
+
     fn level(&self) -> Level {
         Level(self.meta.level)
     }

@@ -14,7 +14,7 @@ pub(super) fn collect(admission: &Admission, watched: &Watched, page: &mut Page)
     page.gauge(&ADMISSION_FULL, ["memory".into()], full.memory);
     page.counter(&ADMISSION_REJECTED, [], admission.rejected());
     page.gauge(&CALLS_REMEMBERED_LIMIT, [], watched.reply_budget_bytes());
-    let video = watched.video();
+    let video = watched.bulk();
     page.gauge(&VIDEO_DISK, [], video.bytes);
     page.gauge(&VIDEO_DISK_FULL, [], video.is_throttled);
     if let Some(limit) = video.limit_bytes {

@@ -13,11 +13,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use raft::command::shard::{Expire, ShardCommand, ShardOp};
-use raft::command::video::{VideoCommand, VideoOp};
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::{Machine, MachineKind, Wake};
+use raft::machine::{Machine, Wake};
 
 use super::frame::{Need, Turn, Worker};
 use crate::routing::expire::tick;
@@ -51,12 +49,7 @@ impl Worker for Expiry {
         if !group.leads_with_lease() || !group.knows_time() {
             return Need::Look(INTERVAL);
         }
-        let has_old_records = |machine: &Machine| {
-            let (shard, now) = (machine.as_shard(), group.time(machine));
-            shard.is_some_and(|shard| shard.has_expired(now))
-                || machine.as_video().is_some_and(|video| video.has_expired(now))
-        };
-        if group.replica().read(has_old_records) {
+        if group.replica().read(|machine| machine.has_expired_blocks(group.time(machine))) {
             return Need::Turn;
         }
         let pause = group.replica().read(|machine| {
@@ -73,12 +66,7 @@ impl Worker for Expiry {
 
     async fn work(&self, turn: &Turn) -> Option<Duration> {
         let group = self.groups.get(turn.group)?;
-        let expire = match group.kind() {
-            MachineKind::Shard => Some(ShardCommand::own(ShardOp::Expire(Expire {}))),
-            MachineKind::Video => Some(VideoCommand::encoded(VideoOp::Expire(()))),
-            _ => None,
-        };
-        if let Some(expire) = expire {
+        if let Some(expire) = group.replica().read(Machine::expire_command) {
             let expired = tokio::time::timeout(INTERVAL, group.propose(expire)).await;
             return Some(if matches!(expired, Ok(Ok(_))) { BUSY_INTERVAL } else { INTERVAL });
         }

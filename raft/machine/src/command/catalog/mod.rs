@@ -11,6 +11,7 @@ use crate::command::move_tasks::MoveTask;
 
 mod accounts;
 mod lineage;
+mod quota_limits;
 mod quotas;
 mod records;
 mod resources;
@@ -21,6 +22,7 @@ mod transaction;
 
 pub use accounts::{AccountLimit, CLUSTER_ACCOUNT, CatalogRoom};
 pub use lineage::Lineage;
+pub use quota_limits::Quotas;
 pub use quotas::{Quota, QuotaExceeded, RECORD_BYTES_MAX};
 pub use records::{GroupRecord, Growth, NodeRecord, ResourceKey, ResourceRecord, ResourceType};
 pub use resources::{

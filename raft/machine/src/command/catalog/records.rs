@@ -119,10 +119,6 @@ pub enum ResourceType {
 }
 
 impl ResourceType {
-    /// The types whose machines have [`LogPolicy::is_bulk`](crate::LogPolicy::is_bulk). Together
-    /// they may take only a share of each disk.
-    pub const BULK: [ResourceType; 1] = [ResourceType::VideoStream];
-
     /// Whether a transaction can write it: IAM's records, and applications and video streams to
     /// delete them by version.
     pub(crate) fn allows_transactions(self) -> bool {
@@ -157,6 +153,10 @@ impl ResourceType {
             _ => None,
         }
     }
+
+    /// The types whose machines have [`LogPolicy::is_bulk`](crate::LogPolicy::is_bulk). Together
+    /// they may take only a share of each disk.
+    pub const BULK: [ResourceType; 1] = [ResourceType::VideoStream];
 }
 
 /// Identifies a resource by type, account, region and name. The default type is a queue.

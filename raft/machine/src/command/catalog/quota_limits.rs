@@ -1,6 +1,9 @@
-//! Resource quotas per account and region.
+//! The limit of each quota, for one account in one region, with its default.
+//!
+//! A node gets the limits from its flags, and writes them into each command that needs them. The
+//! catalog stores none, so its replicas agree whatever their nodes' flags are.
 
-use raft::command::catalog::Quota;
+use super::Quota;
 
 /// The quotas. The node that receives a call writes them into the call's command.
 #[derive(Clone, Copy, Debug)]

@@ -20,29 +20,37 @@ const GROUPS_AT_ONCE: usize = 256;
 
 /// How much of its share video uses on this node.
 #[derive(Clone, Copy, Default)]
-pub struct VideoUsage {
+pub struct BulkUsage {
     /// The bytes of open and parked streams.
     pub bytes: u64,
     /// The share, unless the disk's size is needed and unknown.
     pub limit_bytes: Option<u64>,
     /// Whether streams with a replica here may not grow.
     pub is_throttled: bool,
+    /// Whether the share is used up. Otherwise, the cause of any throttling is a nearly full disk.
+    pub is_share_full: bool,
 }
 
 /// Tracks this node's video streams.
-#[derive(Default)]
-pub(super) struct VideoShare {
+pub(super) struct BulkShare {
     sizes: BTreeMap<GroupId, u64>,
     bytes: u64,
     share: Gauge,
     disk: Gauge,
+    /// Called each time that throttling starts.
+    on_throttled: fn(BulkUsage),
 }
 
-impl VideoShare {
+impl BulkShare {
+    pub(super) fn new(on_throttled: fn(BulkUsage)) -> BulkShare {
+        let (share, disk) = Default::default();
+        BulkShare { sizes: BTreeMap::new(), bytes: 0, share, disk, on_throttled }
+    }
+
     /// Measures the streams.
     pub(super) async fn measure(&mut self, groups: &Groups) {
         let mut sizes = BTreeMap::new();
-        for some in streams(groups).chunks(GROUPS_AT_ONCE) {
+        for some in bulk_groups(groups).chunks(GROUPS_AT_ONCE) {
             for &id in some {
                 let Some(group) = groups.get(id) else {
                     let parked = groups.parked_messages(id).map(|parked| parked.bytes);
@@ -69,9 +77,9 @@ impl VideoShare {
         marks: &Marks,
         space: Option<Space>,
         segment_bytes: u64,
-    ) -> VideoUsage {
+    ) -> BulkUsage {
         let was_throttled = self.is_throttled();
-        let limit_bytes = marks.video_disk_bytes.or(space.map(|space| space.total_bytes / 2));
+        let limit_bytes = marks.bulk_disk_bytes.or(space.map(|space| space.total_bytes / 2));
         if let Some(limit) = limit_bytes {
             self.share.look(self.bytes, bounds(limit));
         }
@@ -79,15 +87,16 @@ impl VideoShare {
             let used = space.total_bytes.saturating_sub(space.free_bytes);
             self.disk.look(used, bounds(marks.disk(space, segment_bytes).low));
         }
-        let (bytes, is_throttled) = (self.bytes, self.is_throttled());
-        if is_throttled && !was_throttled {
-            let cause = match self.share.full {
-                true => "it has reached --video-disk-bytes",
-                false => "this node's disk is nearly full",
-            };
-            tracing::warn!(bytes, limit_bytes, "video is throttled: {cause}");
+        let usage = BulkUsage {
+            bytes: self.bytes,
+            limit_bytes,
+            is_throttled: self.is_throttled(),
+            is_share_full: self.share.full,
+        };
+        if usage.is_throttled && !was_throttled {
+            (self.on_throttled)(usage);
         }
-        VideoUsage { bytes, limit_bytes, is_throttled }
+        usage
     }
 
     pub(super) fn is_throttled(&self) -> bool {
@@ -112,11 +121,11 @@ fn bounds(limit_bytes: u64) -> Bounds {
 }
 
 /// The groups of the video streams that are placed on this node.
-fn streams(groups: &Groups) -> Vec<GroupId> {
+fn bulk_groups(groups: &Groups) -> Vec<GroupId> {
     let list = |machine: &Machine| {
         let catalog = machine.as_catalog()?;
-        let streams = catalog.all(ResourceType::VideoStream);
-        let ids = streams.flat_map(|stream| &stream.partitions).map(|id| GroupId(*id));
+        let resources = ResourceType::BULK.into_iter().flat_map(|it| catalog.all(it));
+        let ids = resources.flat_map(|resource| &resource.partitions).map(|id| GroupId(*id));
         let me = groups.me().0;
         let is_here =
             |id: &GroupId| catalog.group(*id).is_some_and(|group| group.members.contains(&me));
