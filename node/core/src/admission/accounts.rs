@@ -1,8 +1,9 @@
 //! Keeps each account within its limits, and the catalog and the open replicas within the memory.
 //!
-//! Each node measures what the accounts take of it (`usage.rs`, `calls.rs`), and the nodes exchange
-//! these reports twice a second. So a limit can be exceeded by what arrives in about two seconds.
-//! Only the limit on catalog bytes is exact, because the catalog itself checks it.
+//! One account must not be able to exhaust a node that others share. Each node measures what the
+//! accounts use on it (`usage.rs`, `calls.rs`), and the nodes exchange these reports twice a
+//! second. So an account can exceed a limit by what it sends in about two seconds. Only the limit
+//! on catalog bytes is exact, because the catalog itself checks it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -22,21 +23,21 @@ use super::limits::{Capacity, DefaultLimits};
 use super::marks;
 use super::usage::{Usage, owner, read};
 
-/// The catalog may take one of this many parts of the smallest node's memory.
+/// The catalog may take the smallest node's memory, divided by this number.
 const CATALOG_PARTS: u64 = 5;
-/// Its cached replies take this much of that part, or half of it on a small node.
+/// The catalog's cached replies take this much of its share, or half of the share on a small node.
 const CATALOG_REPLIES_BYTES: u64 = 16 << 20;
-/// A report counts for this long. So does a replica that was allowed to open, and has not.
+/// A report is valid for this long. So is the reservation for a replica that has not opened yet.
 const FRESH: Duration = Duration::from_secs(5);
 
-/// The other nodes report within this time what this one has noticed.
+/// The other nodes notice and report a full account within this time after this node does.
 const NEWS: Duration = Duration::from_secs(2);
 
-/// The accounts as one node sees them.
+/// The limits of all accounts, and their usage as the nodes have reported it.
 pub struct Accounts {
     groups: Arc<Groups>,
     calls: Calls,
-    /// Whether any node has no room for any account. Sends usually read only this.
+    /// Whether some node lacks room for some account. A send usually reads only this flag.
     is_any_full: AtomicBool,
     /// The catalog is never read under this lock.
     state: Mutex<State>,
@@ -45,7 +46,7 @@ pub struct Accounts {
 #[derive(Default)]
 struct State {
     capacity: Capacity,
-    /// The latest report of each node, also of this one. Its accounts are sorted.
+    /// The latest report of each node, including this one. A report's accounts are sorted by id.
     reports: BTreeMap<NodeId, (Instant, AccountsReport)>,
     /// The accounts that this node has no room for, and since when.
     full_since: BTreeMap<String, Instant>,
@@ -90,12 +91,13 @@ impl Accounts {
         Arc::new(Accounts { groups, calls, is_any_full, state: Mutex::new(state) })
     }
 
-    /// Admits a call. The account of an unsigned one is empty.
+    /// Admits a call of the account `id`, which is empty for an unsigned call.
     pub(crate) fn enter(&self, id: &str, may_wait: bool, bytes: usize) -> Result<Turn, Throttled> {
         self.calls.enter(id, may_wait, bytes, || self.calls_here(id))
     }
 
-    /// The bounds for a command to the catalog. No node may be short of memory.
+    /// The size limits to put into a catalog command. It may add nothing while a node's memory is
+    /// full.
     pub(crate) fn catalog_room(&self) -> CatalogRoom {
         let state = self.state.lock();
         let part = state.capacity.memory_bytes.map(|all| all / CATALOG_PARTS);
@@ -110,8 +112,8 @@ impl Accounts {
         }
     }
 
-    /// Whether a majority of a group's nodes has no room for its account. At first, this node's own
-    /// finding is enough.
+    /// Whether at least half of a group's nodes have no room for its account. Until the other nodes
+    /// have had time to report, this node's own measurement is enough.
     pub(super) fn is_full(&self, id: GroupId) -> bool {
         let place = self.is_any_full.load(Ordering::Relaxed).then(|| self.place(id)).flatten();
         place.is_some_and(|(account, replicas)| {
@@ -122,8 +124,9 @@ impl Accounts {
         })
     }
 
-    /// Whether this node may open a parked group, which then opens on its other nodes too. A new
-    /// group needs more free memory than one that has data to deliver.
+    /// Whether this node may open a parked group, which then opens on its other nodes too. If so,
+    /// room is reserved for it. A new group needs more free memory than one that may have data to
+    /// deliver.
     pub fn may_open(&self, id: GroupId) -> bool {
         let Some((account, replicas)) = self.place(id) else {
             return true;
@@ -135,7 +138,7 @@ impl Accounts {
         if of_account.is_some_and(|opening| opening.contains_key(&id)) {
             return true;
         }
-        // Each of the other nodes may be opening as many.
+        // Each of the group's other nodes may be waking as many groups, which open here too.
         let expected = |opening: usize| (opening * replicas.len()) as u64;
         let open = state.open_replicas(&account, self.groups.me());
         let all = expected(state.opening.values().map(BTreeMap::len).sum());
@@ -149,8 +152,8 @@ impl Accounts {
         has_room
     }
 
-    /// Tells whether an idle group should be parked early, to make room for others. `None` if no
-    /// group should.
+    /// Returns a predicate for the idle groups that should be parked early, to make room for
+    /// others. `None` if memory is not full and no account is near its limit of open replicas.
     pub fn crowded(&self) -> Option<impl Fn(GroupId) -> bool + use<'_>> {
         let own = self.report();
         let is_crowded = |it: &AccountUse| {
@@ -191,17 +194,17 @@ impl Accounts {
         ids
     }
 
-    /// This node's report, for the others.
+    /// This node's latest report, which is sent to the other nodes.
     pub fn report(&self) -> AccountsReport {
         let state = self.state.lock();
         state.reports.get(&self.groups.me()).map(|(_, own)| own.clone()).unwrap_or_default()
     }
 
-    /// Takes a node's report.
+    /// Records a node's report.
     pub fn hear(&self, node: NodeId, report: AccountsReport) {
         let mut state = self.state.lock();
         state.reports.insert(node, (Instant::now(), report));
-        // A node that is down still counts: it must be able to start again.
+        // The memory of a node that is down still counts, because it must be able to start again.
         let limits = state.reports.values().filter_map(|(_, report)| report.memory_limit_bytes);
         state.capacity.memory_bytes = limits.chain(state.memory_limit_bytes).min();
         let is_full = state.fresh().any(|(_, report)| report.accounts.iter().any(|it| it.is_full));
@@ -266,8 +269,8 @@ impl Accounts {
         read(&self.groups, |catalog| capacity.of(catalog, account, name)).flatten()
     }
 
-    /// This node's part of an account's calls a second: what the other nodes leave, and at least an
-    /// equal part.
+    /// This node's share of an account's calls per second. It is the rate that the other nodes
+    /// leave unused, and at least an equal share.
     fn calls_here(&self, account: &str) -> Option<u64> {
         let limit = self.limit(account, AccountLimit::CallsPerSecond)?;
         let state = self.state.lock();
@@ -277,7 +280,7 @@ impl Accounts {
         Some(limit.saturating_sub(elsewhere).max(equal))
     }
 
-    /// A group's account and its nodes.
+    /// A group's account, and the nodes that have its replicas.
     fn place(&self, id: GroupId) -> Option<(String, Vec<u64>)> {
         read(&self.groups, |catalog| {
             Some((owner(catalog, id)?.to_owned(), catalog.group(id)?.replicas.clone()))
@@ -291,7 +294,7 @@ impl State {
         fresh.map(|(node, (_, report))| (*node, report))
     }
 
-    /// What an account takes of each node.
+    /// An account's usage on each node that has reported recently.
     fn uses<'a>(&'a self, account: &'a str) -> impl Iterator<Item = (NodeId, &'a AccountUse)> {
         self.fresh().filter_map(move |(node, report)| {
             let index = report.accounts.binary_search_by(|it| it.account.as_str().cmp(account));

@@ -1,7 +1,8 @@
-//! Limits video to its share of the disk, so that cameras cannot cause others to be throttled.
+//! Limits bulk data to its share of the disk, so that it cannot cause others to be throttled.
 //!
-//! Video streams stop growing when they have used their share. They also stop at the disk's low
-//! watermark, whatever has filled it: the space above is left to the other resources.
+//! Bulk data, such as video from cameras, arrives in a steady, large flow that would fill any disk.
+//! Its groups stop growing when they have used their share. They also stop at the disk's low
+//! watermark, whichever data has filled it. The space above that is left to the other resources.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,20 +19,20 @@ const HYSTERESIS_BYTES_MAX: u64 = 256 << 20;
 /// Replicas to read before yielding to other tasks.
 const GROUPS_AT_ONCE: usize = 256;
 
-/// How much of its share video uses on this node.
+/// How much of its share bulk data uses on this node.
 #[derive(Clone, Copy, Default)]
 pub struct BulkUsage {
-    /// The bytes of open and parked streams.
+    /// The bytes of open and parked bulk groups.
     pub bytes: u64,
-    /// The share, unless the disk's size is needed and unknown.
+    /// The share. `None` if it depends on the disk's size, and that is unknown.
     pub limit_bytes: Option<u64>,
-    /// Whether streams with a replica here may not grow.
+    /// Whether the bulk groups with a replica here may not grow.
     pub is_throttled: bool,
     /// Whether the share is used up. Otherwise, the cause of any throttling is a nearly full disk.
     pub is_share_full: bool,
 }
 
-/// Tracks this node's video streams.
+/// Tracks the sizes of this node's bulk groups, and whether they are throttled.
 pub(super) struct BulkShare {
     sizes: BTreeMap<GroupId, u64>,
     bytes: u64,
@@ -47,7 +48,7 @@ impl BulkShare {
         BulkShare { sizes: BTreeMap::new(), bytes: 0, share, disk, on_throttled }
     }
 
-    /// Measures the streams.
+    /// Measures the bulk groups. While the disk is nearly full, it also checkpoints them.
     pub(super) async fn measure(&mut self, groups: &Groups) {
         let mut sizes = BTreeMap::new();
         for some in bulk_groups(groups).chunks(GROUPS_AT_ONCE) {
@@ -61,8 +62,8 @@ impl BulkShare {
                 };
                 sizes.insert(id, group.replica().read(Machine::stored_bytes));
                 if self.disk.full {
-                    // Only a checkpoint deletes expired files, and no write will cause one. The
-                    // next fault check finds a stopped replica.
+                    // Only a checkpoint deletes expired files, and a throttled group has no writes
+                    // to cause one. An error stops the replica, which the next fault check finds.
                     let _ = group.checkpoint().await;
                 }
             }
@@ -120,7 +121,7 @@ fn bounds(limit_bytes: u64) -> Bounds {
     }
 }
 
-/// The groups of the video streams that are placed on this node.
+/// The bulk groups that the catalog places on this node.
 fn bulk_groups(groups: &Groups) -> Vec<GroupId> {
     let list = |machine: &Machine| {
         let catalog = machine.as_catalog()?;

@@ -1,9 +1,11 @@
 //! Admits calls by account, so that the account which overloads a node is throttled first.
 //!
+//! Three rules apply at the HTTP edge, before a call does any work:
+//!
 //! - An account that has many requests in progress must leave room for the others.
-//! - It has a limit of calls a second.
+//! - An account has a limit of calls per second.
 //! - While the node cannot keep up and several accounts call, all get the same bound on their work.
-//!   The bound falls until the node keeps up, so it reaches only the busiest accounts.
+//! The bound falls until the node keeps up, so it affects only the busiest accounts.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -14,11 +16,11 @@ use raft::command::catalog::CLUSTER_ACCOUNT;
 use raft::env::RateLimiter;
 use tokio::time::Instant;
 
-/// An account may use this much of its rate at once.
+/// An account may be this far ahead of its rate.
 const BURST: Duration = Duration::from_secs(1);
-/// An account may have this many times the requests in progress that it leaves free.
+/// An account may hold at most this many request slots for each slot that is still free.
 const REQUESTS_FACTOR: usize = 15;
-/// A call is one unit of work, plus one for this many bytes of its body.
+/// A call is one unit of work, plus one unit each time that its body has this many bytes.
 const WORK_BYTES: u64 = 32 << 10;
 /// The bound on work does not fall below this number of units a second.
 const WORK_MIN: u64 = 200;
@@ -26,18 +28,19 @@ const WORK_MIN: u64 = 200;
 /// Why a call is throttled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Throttled {
-    /// Too many are in progress.
+    /// The account has too many calls in progress.
     Concurrency,
-    /// Its account calls too often.
+    /// The account calls too often.
     Rate,
 }
 
-/// The calls of all accounts to this node.
+/// Counts and limits the calls of all accounts to this node. Clones share the state.
 #[derive(Clone)]
 pub(super) struct Calls(Arc<Mutex<State>>);
 
 struct State {
-    /// Requests in progress, and long polls. The arrays here are indexed by `may_wait`.
+    /// The limits on ordinary requests and on long polls. All such arrays are indexed by
+    /// `may_wait`.
     limits: [usize; 2],
     taken: [usize; 2],
     nodes: usize,
@@ -49,7 +52,7 @@ struct State {
 #[derive(Default)]
 struct Caller {
     taken: [usize; 2],
-    /// This node's part of the account's calls a second.
+    /// This node's share of the account's calls per second.
     calls_max: Option<u64>,
     calls: Rate,
     work: Rate,
@@ -62,7 +65,7 @@ struct Rate {
     count: u64,
 }
 
-/// A call in progress.
+/// A call's slot among those in progress. Dropping it releases the slot.
 pub(crate) struct Turn {
     calls: Calls,
     account: Arc<str>,
@@ -81,7 +84,8 @@ impl Calls {
         })))
     }
 
-    /// Admits a call. `calls_max` is asked for an account that has not called lately.
+    /// Admits a call. `calls_max` gives the rate limit, and runs only if the account is not tracked
+    /// yet.
     pub(super) fn enter(
         &self,
         account: &str,
@@ -104,7 +108,8 @@ impl Calls {
         Ok(Turn { calls: self.clone(), account, kind: usize::from(may_wait) })
     }
 
-    /// Ends a period, and returns the calls a second of each account that has called.
+    /// Ends a measuring period, and adjusts the bound on work. Returns the calls per second of each
+    /// account that is still active.
     pub(super) fn end_period(&self, is_overloaded: bool, nodes: usize) -> Vec<(Arc<str>, u64)> {
         let mut state = self.0.lock();
         let millis = std::mem::replace(&mut state.since, Instant::now()).elapsed().as_millis();
@@ -125,7 +130,7 @@ impl Calls {
         rates
     }
 
-    /// Sets this node's part of an account's calls a second.
+    /// Sets this node's share of an account's calls per second.
     pub(super) fn allow(&self, account: &str, calls_max: Option<u64>) {
         if let Some(caller) = self.0.lock().accounts.get_mut(account) {
             caller.calls_max = calls_max;
@@ -136,7 +141,7 @@ impl Calls {
 impl State {
     fn admit(&mut self, account: &str, may_wait: bool, work: u64) -> Result<(), Throttled> {
         let kind = usize::from(may_wait);
-        // Long polls wait at their leaders, which have this limit for the polls from all nodes.
+        // Long polls wait at their leaders, where the polls from all nodes share one such limit.
         let limit = self.limits[kind] / if may_wait { self.nodes } else { 1 };
         let free = limit.saturating_sub(self.taken[kind]);
         let caller = self.accounts.get_mut(account).ok_or(Throttled::Concurrency)?;
@@ -190,7 +195,7 @@ mod tests {
         Calls::new(160, 480)
     }
 
-    /// The calls that are admitted of 1,000 in one second.
+    /// Makes 1,000 calls in one second, and returns how many were admitted.
     async fn admitted(calls: &Calls, account: &str, calls_max: Option<u64>) -> usize {
         let mut admitted = 0;
         for _ in 0..1_000 {

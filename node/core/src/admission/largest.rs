@@ -1,5 +1,8 @@
-//! Finds the resources of the cluster's own account that a nearly full node throttles first, so
-//! that one backlog does not stop the others.
+//! Finds the resources of the cluster's own account that a nearly full node throttles first.
+//!
+//! Other accounts are throttled as a whole (`usage.rs`). Many clusters use only their own account,
+//! and there one queue's backlog must not stop all other queues. So only its largest resources are
+//! throttled.
 
 use std::collections::{BTreeMap, BTreeSet};
 

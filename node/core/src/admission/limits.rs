@@ -1,4 +1,8 @@
-//! The limits that each account has over all regions.
+//! Computes the limits that an account has over all regions.
+//!
+//! An account's own limit in the catalog comes first, then the operator's default from a flag.
+//! Otherwise the limit follows from the nodes' memory and disk, so that it suits any size of
+//! cluster. `accounts.rs` enforces the limits.
 
 use raft::command::catalog::{AccountLimit, CLUSTER_ACCOUNT};
 use raft::group::OPEN_BYTES;
@@ -7,11 +11,11 @@ use raft::machine::catalog::Catalog;
 /// The default limits that the operator has set, in the order of [`AccountLimit::ALL`].
 pub type DefaultLimits = [Option<u64>; 4];
 
-/// By default, an account may take one of this many parts of a node's memory or disk.
+/// By default, an account may take a node's memory or disk, divided by one of these numbers.
 const CATALOG_PARTS: u64 = 16;
 const REPLICA_PARTS: u64 = 8;
-/// The same for the cluster's own account. Replicas that come and go take more than they count for,
-/// so the watermarks alone do not keep a small node within its memory.
+/// The divisor for the open replicas of the cluster's own account. Replicas that open and close
+/// take more memory than is counted for them, so the watermarks alone do not protect a small node.
 const OWN_REPLICA_PARTS: u64 = 4;
 const DISK_PARTS: u64 = 2;
 const CALLS_PER_SECOND: u64 = 50_000;

@@ -1,15 +1,19 @@
-//! Disk and memory watermarks, with hysteresis.
+//! The watermarks of a node's disk and memory.
+//!
+//! Above the *high* watermark, the largest accounts are throttled until usage falls to the *low*
+//! one. The gap keeps throttling from switching on and off all the time. Above the *hard*
+//! watermark, nothing may grow. The space beyond it is for receives and deletes, which free space.
 
 use raft::env::{Env, Space};
 
-/// How full a node may become.
+/// The operator's settings for how full a node may become.
 #[derive(Clone, Copy, Debug)]
 pub struct Marks {
     /// Throttling of the largest resources starts at this file system usage, in percent.
     pub disk_high_percent: u64,
     /// Throttling ends at this file system usage, in percent.
     pub disk_low_percent: u64,
-    /// The bytes that video streams may store. Defaults to half of the file system.
+    /// The bytes that bulk data, such as video, may take. Defaults to half of the file system.
     pub bulk_disk_bytes: Option<u64>,
     /// The process's memory limit. Defaults to that of the cgroup or the machine.
     pub memory_limit_bytes: Option<u64>,
@@ -28,9 +32,8 @@ impl Default for Marks {
 
 /// A busy node takes about this much with no data: its tables, the log's buffers and its threads.
 const PROCESS_BYTES: u64 = 80 << 20;
-/// Memory watermarks for stored data, in percent of [`for_data`]. Above the first, the largest
-/// resources are throttled until usage falls below the second. At the third, all are throttled. The
-/// rest is for requests, replies, the log's cache and allocator overhead.
+/// Memory watermarks for stored data, in percent of the memory for data. The memory above the hard
+/// watermark is for requests, replies, the log's cache and allocator overhead.
 const MEMORY_HIGH_PERCENT: u64 = 60;
 const MEMORY_LOW_PERCENT: u64 = 50;
 const MEMORY_HARD_PERCENT: u64 = 70;
@@ -60,7 +63,7 @@ impl Marks {
         self.memory_limit_bytes.or_else(|| env.host.memory_limit())
     }
 
-    /// The used bytes at which a disk counts as full.
+    /// The watermarks of a disk, in used bytes.
     pub(super) fn disk(&self, space: Space, segment_bytes: u64) -> Bounds {
         let total = space.total_bytes;
         // On a tiny disk, cap the reserve at half of the disk.
@@ -72,7 +75,8 @@ impl Marks {
         let gap = percent(self.disk_high_percent.saturating_sub(self.disk_low_percent));
         let gap = gap.min(FREE_BYTES_ENOUGH / 2);
         Bounds {
-            // The other half is for receives, deletes and the checkpoints that free their space.
+            // The upper half of the reserve is for receives, deletes and the checkpoints that free
+            // space.
             hard: high.midpoint(total),
             high,
             low: high.saturating_sub(gap),
@@ -85,7 +89,7 @@ pub(super) fn for_data(limit_bytes: u64) -> u64 {
     limit_bytes - PROCESS_BYTES.min(limit_bytes / 2)
 }
 
-/// The accounted bytes at which memory counts as full.
+/// The watermarks of memory, in bytes of stored data.
 pub(super) fn memory(limit_bytes: u64) -> Bounds {
     Bounds {
         hard: limit_bytes / 100 * MEMORY_HARD_PERCENT,
@@ -94,9 +98,9 @@ pub(super) fn memory(limit_bytes: u64) -> Bounds {
     }
 }
 
-/// The accounted bytes up to which a parked replica is opened. One that has been used may hold
-/// messages, so it is opened a little beyond the hard watermark. That is not so if its account's
-/// open replicas, of `open_bytes`, are what fills the memory.
+/// The memory usage up to which a parked replica may be opened. A replica that has been used may
+/// hold messages to drain, so it may open a little beyond the hard watermark. That does not apply
+/// if its account's open replicas, which take `open_bytes`, are the cause of the shortage.
 pub(super) fn opening(limit_bytes: u64, is_new: bool, open_bytes: u64) -> u64 {
     let Bounds { high, hard, .. } = memory(limit_bytes);
     if is_new || open_bytes > high / 2 { high } else { hard + (hard - high) / 2 }

@@ -1,8 +1,10 @@
-//! Admission control. Every node watches its disk and memory (`watch.rs`) and reports to its peers.
-//! Above the high watermark, its largest accounts may not grow (`usage.rs`). In the cluster's own
-//! account, that holds only for the largest resources (`largest.rs`). Above the hard watermark,
-//! nothing may grow. Video has a share of its own (`video.rs`), and so has each account
-//! (`accounts.rs`). Cached replies have a budget (`replies.rs`).
+//! Admission control: throttles writes before a node runs out of disk or memory.
+//!
+//! Every node watches its disk and memory (`watch.rs`) and reports to its peers. Above the high
+//! watermark, its largest accounts may not grow (`usage.rs`). In the cluster's own account, that
+//! holds only for the largest resources (`largest.rs`). Above the hard watermark, nothing may grow.
+//! Bulk data such as video has a share of its own (`bulk.rs`), and so has each account
+//! (`accounts.rs`). The replies that are cached for retries have a budget (`replies.rs`).
 //!
 //! A leader throttles the commands that add bytes unless a majority of the group has room
 //! (`raft/src/group/backpressure.rs`). The client gets the service's throttling error, which SDKs
@@ -41,9 +43,7 @@ pub use watch::{Watched, watch};
 /// The parts of a node that are above their high watermark.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Full {
-    /// The disk is above its high watermark.
     pub disk: bool,
-    /// Memory is above its high watermark.
     pub memory: bool,
 }
 
@@ -72,7 +72,6 @@ pub struct Admission {
 }
 
 impl Admission {
-    /// Starts with nothing full.
     pub fn new() -> Arc<Admission> {
         Arc::default()
     }

@@ -1,9 +1,10 @@
-//! Bounds the memory of cached replies, which only time removes (`idempotency.rs` in the machines).
+//! Bounds the memory of the replies that state machines cache to answer retries.
 //!
-//! When a node's replies exceed their budget, it throttles new writes to the groups that it leads
-//! and that have more than their share. Accounts share the budget evenly, and so do the groups of
-//! an account. What one does not use goes to the others. Receives cache replies too, but they drain
-//! queues, so they go on up to a larger budget. Retries and deletes of messages always go on.
+//! Only time removes a cached reply, so a high rate of calls could fill the memory. When a node's
+//! replies exceed their budget, it throttles new writes to the groups that it leads and that exceed
+//! their share. Accounts share the budget evenly, and so do the groups of an account. An unused
+//! share goes to the others. Receives cache replies too, but they drain queues, so they continue up
+//! to a larger budget. Retries and deletes of messages are never throttled.
 //!
 //! Replies expire only when their group applies an entry. A throttled group may get none, so its
 //! leader proposes one.
@@ -20,7 +21,7 @@ use raft::groups::Groups;
 use raft::types::{GroupId, Millis};
 use tokio::time::Instant;
 
-/// Writes are throttled when replies take one of this many parts of the memory for data.
+/// Writes are throttled when replies take the memory for data, divided by this number.
 const BUDGET_PARTS: u64 = 3;
 /// The budget if the system reports no memory limit.
 const DEFAULT_BUDGET_BYTES: u64 = 512 << 20;
@@ -37,22 +38,23 @@ pub(super) fn budget_bytes(data_bytes: Option<u64>) -> u64 {
     data_bytes.map_or(DEFAULT_BUDGET_BYTES, |bytes| bytes / BUDGET_PARTS)
 }
 
-/// What a group with too many replies may not do.
+/// The commands that are throttled in a group with too many cached replies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Stopped {
-    /// It is above its share of the budget.
+    /// The group is above its share of the budget, so its writes are throttled.
     Writes,
-    /// It is above its share of one and a half budgets. Receives and the like stop too.
+    /// It is above its share of 1.5 budgets, so other commands that cache a reply are throttled
+    /// too.
     NewReplies,
 }
 
 /// The groups that are above their share.
 #[derive(Default)]
 pub(super) struct OverShare {
-    /// Whether there is any. Calls usually read only this.
+    /// Whether `groups` has an entry. A call usually reads only this flag.
     any: AtomicBool,
     groups: RwLock<BTreeMap<GroupId, Stopped>>,
-    /// When the log last named them.
+    /// When the last warning about these groups was logged.
     logged: Mutex<Option<Instant>>,
 }
 
@@ -82,12 +84,13 @@ impl OverShare {
     }
 }
 
-/// The replicas with many cached replies: their account, and the bytes.
+/// The account and the reply bytes of each replica that has many cached replies.
 #[derive(Default)]
 pub(super) struct ReplyUsage(BTreeMap<GroupId, (Arc<str>, u64)>);
 
 impl ReplyUsage {
-    /// Records a replica's replies. The catalog bounds its own.
+    /// Records the bytes of a replica's replies. The catalog is left out, because it bounds its
+    /// own.
     pub(super) fn note(&mut self, id: GroupId, account: &Arc<str>, bytes: u64) {
         if bytes > FREE_BYTES && id != GroupId::CATALOG {
             self.0.insert(id, (account.clone(), bytes));
@@ -129,7 +132,7 @@ impl ReplyUsage {
     }
 }
 
-/// The largest limit on each size that keeps their sum within the budget.
+/// The largest cap that keeps the sum of the capped sizes within the budget (max-min fairness).
 fn share(mut sizes: Vec<u64>, mut budget: u64) -> u64 {
     sizes.sort_unstable();
     for (place, size) in sizes.iter().enumerate() {
@@ -151,8 +154,8 @@ fn expire(group: &Group) {
         (shrinks_at.after(OVERDUE) <= group.time(machine)).then(|| machine.level())
     });
     if let Some(level) = overdue {
-        // Every kind of machine takes this command, and it changes nothing. The next look repeats
-        // it after a failure.
+        // Every kind of machine accepts this command, and it only advances the time. After a
+        // failure, the next check proposes it again.
         tokio::spawn(group.propose(set_level(level)));
     }
 }

@@ -1,4 +1,8 @@
-//! Sums what this node's replicas take, by account. Each pass reads only those that have changed.
+//! Sums the disk and memory that this node's replicas use, by account.
+//!
+//! The sums enforce each account's limits (`accounts.rs`), and show which accounts a nearly full
+//! node throttles first. A node may have very many replicas, so each pass reads only those that
+//! have changed since the last one.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -16,7 +20,7 @@ use super::replies::ReplyUsage;
 /// Replicas to read before yielding to other tasks.
 const GROUPS_AT_ONCE: usize = 64;
 
-/// What some replicas take.
+/// The usage of one replica, or the sum over an account's replicas.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Taken {
     pub(super) open_replicas: u64,
@@ -24,9 +28,11 @@ pub(super) struct Taken {
     pub(super) memory_bytes: u64,
 }
 
+/// The usage of all replicas on this node, as of the last measurement.
 pub(super) struct Usage {
     updates: Updates,
-    /// The replicas that are open or store anything. The catalog's account is empty.
+    /// The replicas that are open or store anything, with their account. The catalog's account is
+    /// "".
     replicas: BTreeMap<GroupId, (Arc<str>, Taken)>,
     pub(super) accounts: BTreeMap<Arc<str>, Taken>,
     pub(super) replies: ReplyUsage,
@@ -96,9 +102,11 @@ impl Usage {
         sum.memory_bytes = by(sum.memory_bytes, taken.memory_bytes);
     }
 
-    /// The accounts that may not grow, apart from the cluster's own, and the parts of which that is
-    /// among the largest. Each part that is short has a `room` in bytes. An account is large if it
-    /// has more than that, or half as much as the largest one.
+    /// Returns the largest accounts, which may not grow. The cluster's own account is not among
+    /// them: the second value says whether it is large by disk or by memory.
+    ///
+    /// A `room` is set if the disk or the memory is short, and holds the bytes that are left. An
+    /// account is large if it uses that much, or half as much as the largest account.
     pub(super) fn largest(
         &self,
         groups: &Groups,

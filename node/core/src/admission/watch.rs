@@ -1,4 +1,8 @@
-//! Watches this node's disk and memory.
+//! The background task that measures this node's disk and memory for admission control.
+//!
+//! It compares them with the watermarks (`marks.rs`), decides which accounts and groups may not
+//! grow, and records that for the peers. Commands then read only the result, so admitting one is
+//! cheap.
 //!
 //! A log that cannot be purged needs no watermark of its own. Its files, spares included, occupy
 //! their full length on the watched disk, so they count towards its high watermark. The metric
@@ -27,12 +31,12 @@ use super::{Admission, Full, largest, replies};
 const INTERVAL: Duration = Duration::from_millis(150);
 /// Disk checks per memory check. A memory check queries every updated replica.
 const MEMORY_LOOKS: u32 = 6;
-/// Memory is also checked once the log has taken one of this many parts of the memory or the disk.
+/// Memory is also checked when the log has grown by the memory or the disk, divided by this number.
 const BURST_PARTS: u64 = 32;
-/// A node is overloaded if tasks wait this long for their turn in most checks.
+/// A node is overloaded if, in most checks, a task waits this long to be scheduled.
 const LAG_MAX: Duration = Duration::from_millis(20);
 
-/// The latest measurements.
+/// The latest measurements, for metrics and status reports. Clones share them.
 #[derive(Clone, Default)]
 pub struct Watched(Arc<Mutex<Found>>);
 
@@ -51,7 +55,7 @@ impl Watched {
         self.0.lock().throttles_accounts
     }
 
-    /// How much of its share of the disk bulk uses.
+    /// How much of its share of the disk bulk data uses.
     pub fn bulk(&self) -> BulkUsage {
         self.0.lock().bulk
     }
@@ -68,7 +72,8 @@ impl Watched {
     }
 }
 
-/// Watches until `stop`. A disk or memory that the system reports nothing about is never full.
+/// Measures until `stop` is cancelled. A disk or memory of unknown size never counts as full.
+/// `on_bulk_throttled` is called each time that the throttling of bulk data starts.
 ///
 /// # Errors
 /// Never fails. The signature matches the node's other tasks.
@@ -94,7 +99,7 @@ pub async fn watch(
     let mut interval = groups.cadence().every(INTERVAL);
     let (mut disk, mut memory, mut looks) = (Gauge::default(), Gauge::default(), 0_u32);
     let (mut usage, mut of_cluster) = (Usage::new(&groups), Full::default());
-    // One bit of `late` for each of the last checks.
+    // `late` has one bit for each of the last eight checks, set if the scheduler lagged.
     let (mut late, mut logged_bytes) = (0_u8, 0);
     let mut bulk = BulkShare::new(on_bulk_throttled);
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
@@ -143,15 +148,16 @@ pub async fn watch(
     Ok(())
 }
 
-/// How long a task waits for its turn.
+/// Measures how long a ready task waits to be scheduled.
 async fn lag() -> Duration {
     let before = Instant::now();
     tokio::task::yield_now().await;
     before.elapsed()
 }
 
-/// Returns the `room` for [`Usage::largest`]. Accounts are throttled before the high watermark,
-/// because one that writes fast goes on until the other nodes have noticed too.
+/// Checks the disk against its watermarks. Returns the bytes left if the largest accounts must be
+/// throttled. That starts below the high watermark, because a fast writer continues until the other
+/// nodes have noticed too.
 fn look_at_disk(
     disk: &mut Gauge,
     marks: &Marks,
@@ -175,7 +181,7 @@ fn look_at_disk(
     (disk.full || groups.is_pressed()).then_some(room)
 }
 
-/// Records what the disk can still take.
+/// Records how much more the disk can take, for placement and for incoming snapshots.
 fn report_free(groups: &Groups, space: Space, bounds: Bounds, bulk: BulkUsage) {
     let used = space.total_bytes.saturating_sub(space.free_bytes);
     let free = FreeSpace {
@@ -191,8 +197,8 @@ fn report_free(groups: &Groups, space: Space, bounds: Bounds, bulk: BulkUsage) {
     groups.shortages().set_snapshot_room(room);
 }
 
-/// Records how short of space this node is. `of_cluster` is what the cluster's account has filled.
-/// `is_stale` forces a new list of its largest resources.
+/// Records how short of space this node is. `of_cluster` says whether the cluster's own account is
+/// among the largest by disk or memory. `is_stale` forces a new list of its largest resources.
 async fn report(
     admission: &Admission,
     groups: &Groups,

@@ -1,5 +1,8 @@
-//! Ticks an idle partition, so that it drops expired messages and reveals those whose delay or
-//! timeout has ended.
+//! Ticks a queue partition: proposes a command that only advances its time.
+//!
+//! A state machine has no clock, and learns the time from its log entries. So an idle partition
+//! needs an entry to drop expired messages, or to reveal those whose delay or timeout has ended.
+//! The expiry worker and receives (`long_polls.rs`) both tick partitions.
 
 use std::time::Duration;
 
@@ -12,8 +15,8 @@ use raft::machine::queue::Queue;
 /// The timeout for one tick.
 const TICK_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Makes a partition process up to one batch of time-driven work. Returns whether it did any. If
-/// not, another leader or the next check will.
+/// Makes a partition process up to one batch of time-driven work, and returns whether it did any.
+/// A failure is not retried here: the next check, or the next leader, ticks again.
 pub(crate) async fn tick(group: &Group) -> bool {
     let brought = || {
         let replica = group.replica();

@@ -1,5 +1,9 @@
-//! Commands that a node issues itself, not on behalf of a call. Each is safe to retry any number of
-//! times.
+//! A typed client for the commands that a node issues itself, outside any client's call.
+//!
+//! Workers use it to reach groups on any node. Each method encodes one kind's command, sends it
+//! through the router, and decodes the reply. The router may retry, so a command must either be
+//! safe to repeat or carry an invocation: the idempotency key by which a machine recognises a
+//! retry.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -23,9 +27,9 @@ use super::router::{Command, RouteError, Router};
 /// Issues a node's own commands.
 #[derive(Clone)]
 pub struct InternalClient {
-    /// Locates groups.
+    /// Knows the nodes that have a group's replicas.
     pub catalog: Arc<CatalogView>,
-    /// Finds their leaders.
+    /// Finds a group's leader, and retries.
     pub router: Arc<Router>,
 }
 
@@ -76,7 +80,8 @@ impl InternalClient {
         }
     }
 
-    /// Executes a command on a group of events; only once, unless `invocation` is empty.
+    /// Executes a command on a group of events. A retry takes no effect, unless `invocation` is
+    /// empty.
     ///
     /// # Errors
     /// As for [`InternalClient::queue`].

@@ -1,4 +1,11 @@
 //! Executes commands at their group's leader, where every route ends.
+//!
+//! A command comes from this node's router, or from a peer that forwarded it. If its group is
+//! parked, which means closed while idle, the group is woken first. This node must lead the group,
+//! and admission must find room for the command. Then the command is proposed to the log.
+//!
+//! These steps are the same for every kind of state machine. A kind's handler (`kinds.rs`) takes
+//! the commands that only read, and the receives, which may wait for data. Nothing here retries.
 
 use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
@@ -20,11 +27,10 @@ use crate::admission::{Accounts, Admission};
 /// How long a parked group may take to elect a leader after it receives a command.
 pub(super) const WAKE_MAX: Duration = Duration::from_secs(2);
 
-/// The outcome of a command.
+/// The reply to a command, and the time that it spent waiting for data.
 pub struct Done {
-    /// The machine's reply.
     pub reply: Reply,
-    /// How long a receive waited for a message.
+    /// How long a receive waited for data. It is zero for other commands.
     pub waited: Duration,
 }
 
@@ -45,9 +51,9 @@ impl Done {
 /// The name under which a node itself takes service calls.
 pub const NODE: &str = "node";
 
-/// A node or its services, as receivers of calls from other nodes.
+/// Receives the calls that other nodes make to this node's services, or to the node itself.
 pub trait Callee: Send + Sync {
-    /// The answer, or `None` if no service took the call.
+    /// Returns the answer, or `None` if no service took the call.
     fn answer(
         &self,
         group: GroupId,
@@ -55,7 +61,7 @@ pub trait Callee: Send + Sync {
     ) -> BoxFuture<'_, Option<pb::ServiceMessage>>;
 }
 
-/// Executes commands on groups that this node leads.
+/// Executes commands on the groups that this node leads. Clones share all state.
 #[derive(Clone)]
 pub struct Local {
     pub(super) groups: Arc<Groups>,
@@ -73,7 +79,7 @@ pub struct Local {
 }
 
 impl Local {
-    /// Creates an executor for this node's replicas and long polls.
+    /// Creates an executor. It takes commands at once, even before the node has joined a cluster.
     pub fn new(
         groups: Arc<Groups>,
         peers: Arc<Peers>,
@@ -100,15 +106,17 @@ impl Local {
         let _ = self.node.set(node);
     }
 
-    /// Queues a command immediately and returns a future of its reply. `receive` is set for a
-    /// receive, and holds how long it may wait for a message.
+    /// Starts a command and returns a future of its reply. A plain proposal to an open group is
+    /// queued before this returns, so such commands keep the order of the calls. `receive` is set
+    /// for a command that may wait for data, and holds the longest wait.
     pub fn execute(
         &self,
         id: GroupId,
         command: Bytes,
         receive: Option<Duration>,
     ) -> impl Future<Output = Result<Done, ProposeError>> + Send + use<> {
-        // All but the plain proposal are boxed, so that its future stays small.
+        // Every other future is boxed, so the plain proposal needs no box and its future stays
+        // small.
         if let Some(wait) = receive {
             let handler = self.kinds.of_receive(self.kind(id));
             return Either::Left(handler.receive(self, id, command, wait));
@@ -147,7 +155,7 @@ impl Local {
         }
     }
 
-    /// A group's kind, whether it is open or not.
+    /// Returns a group's kind, from its open replica or else from the catalog.
     pub(super) fn kind(&self, id: GroupId) -> Option<MachineKind> {
         match self.groups.get(id) {
             Some(group) => Some(group.kind()),
@@ -155,7 +163,7 @@ impl Local {
         }
     }
 
-    /// A group's replica, which is woken if it is parked and there is room for it.
+    /// Returns a group's replica. A parked one is woken, if the node and the account have room.
     pub async fn open(&self, id: GroupId) -> Result<Arc<Group>, ProposeError> {
         if let Some(group) = self.groups.get(id) {
             return Ok(group);
@@ -172,14 +180,15 @@ impl Local {
         Ok(group)
     }
 
-    /// The command with the catalog's settings for a group, if they are newer than its own.
+    /// Returns the command that gives a group the catalog's settings, if they are newer than its
+    /// own.
     pub fn newer_settings(&self, group: &Group) -> Option<Bytes> {
         let catalog = self.catalog.get()?;
         let key = catalog.read(|c| c.group(group.id())?.resource.clone())?;
         group.replica().read(|machine| catalog.newer_settings(&key, machine))
     }
 
-    /// Executes a command on a parked group. The node that is asked first should become its leader.
+    /// Wakes a parked group, waits until it has a leader, and then executes the command.
     pub(super) fn wake(&self, id: GroupId, command: Bytes, receive: Option<Duration>) -> Execution {
         let local = self.clone();
         async move {
@@ -189,8 +198,8 @@ impl Local {
         .boxed()
     }
 
-    /// Hands a call to a service, if this node leads the group. Every node takes calls that name
-    /// the catalog.
+    /// Hands a call to a service, if this node leads the group. A call that names the catalog's
+    /// group is meant for this node, whichever node leads the catalog.
     pub fn service_call(
         &self,
         group: GroupId,
@@ -210,7 +219,8 @@ impl Local {
         })
     }
 
-    /// Executes a command that another node forwarded.
+    /// Executes a command that another node forwarded. It is never forwarded again: if this node
+    /// does not lead, the reply says which node does.
     pub fn forwarded(
         &self,
         group: GroupId,

@@ -1,7 +1,10 @@
-//! Receives at a queue partition's leader. A receive writes a log entry only if there is something
-//! to receive. Long polls wake when a message arrives, becomes visible again, or ends its delay.
+//! Executes receives at the leader of an open queue partition, and lets them wait for messages.
 //!
-//! Waiting receives are not replicated. When the leader changes they return to their router, which
+//! Idle consumers must not fill the log, so a receive is proposed only if there is something to
+//! receive. Otherwise it joins the partition's waiters. One task for each partition wakes them,
+//! oldest first, when a message arrives, becomes visible again, or ends its delay.
+//!
+//! Waiting receives are not replicated. When the leader changes, they return to their router, which
 //! retries at the new leader for the remaining time.
 
 use std::collections::{BTreeMap, VecDeque};
@@ -27,10 +30,10 @@ use super::expire::tick;
 use super::local::Done;
 use crate::metrics::{POLLS_WAITING, Page};
 
-/// The most ticks that a receive proposes before it is proposed itself: 16 million messages.
+/// The most ticks (`expire.rs`) that run before one receive. They cover 16 million messages.
 const TICKS_MAX: usize = 4_096;
 
-/// How long a notified receiver needs to take a message.
+/// How long a notified receiver has to take its message before the next waiter is notified.
 const TURN: Duration = Duration::from_millis(30);
 
 /// The waiting receives of the partitions that this node leads.
@@ -52,11 +55,12 @@ struct Partition {
 #[derive(Default)]
 struct Waiters {
     queue: VecDeque<Waiter>,
-    /// Whether the task that wakes them runs.
+    /// Whether the task that wakes the waiters is running.
     driven: bool,
 }
 
 struct Waiter {
+    /// The most messages that the receive takes.
     wants: usize,
     /// The queue's partition count, as the waiter knows it.
     partitions: u32,
@@ -74,7 +78,7 @@ impl Polls {
         self.waiting.load(Ordering::Relaxed)
     }
 
-    /// Adds the number of waiting receives to a page.
+    /// Adds the number of waiting receives to a page of metrics.
     pub fn collect(&self, page: &mut Page) {
         page.gauge(&POLLS_WAITING, [], self.waiting());
     }
@@ -109,7 +113,7 @@ impl Polls {
         let Ok(QueueCommand { invocation, op: Some(QueueOp::Receive(receive)) }) =
             QueueCommand::decode(command.clone())
         else {
-            // Leave the answer to the state machine.
+            // The command is not a receive, so the state machine answers it.
             return group.propose(command).await;
         };
         let mut turn = None;
@@ -133,8 +137,8 @@ impl Polls {
                     return Ok(reply);
                 }
                 if before + LEAVING_MAX as u64 <= outbox_count(&group) {
-                    // The dead letters that left may be followed by a message, or by more dead
-                    // letters.
+                    // This receive moved as many dead letters as one command may. A message, or
+                    // more dead letters, may follow them.
                     continue;
                 }
                 if Instant::now() >= deadline {
@@ -142,14 +146,14 @@ impl Polls {
                 }
                 if is_rejected(&reply) && knows_attempt(&group, &receive) {
                     // The retry needs room for all of the attempt's messages. With room for only
-                    // some, it would loop.
+                    // some of them, this loop would spin.
                     return Ok(self.nothing(&group, wait));
                 }
             }
             drop(turn.take());
             keep_open_for_messages(&group);
             if !wait.is_zero() && partitions_of(&group) > receive.partitions {
-                // The new partitions may have messages, and nothing else would report them.
+                // The new partitions may have messages, and the caller would not poll them.
                 return Ok(rejected(Outcome::QueueGrew));
             }
             let seen = group.leadership();
@@ -162,14 +166,14 @@ impl Polls {
             if Instant::now() >= deadline {
                 return Ok(self.nothing(&group, wait));
             }
-            // Held while this receive takes its turn, in the next round.
+            // The turn is held during the next round, while this receive tries to take its message.
             turn = self.next_turn(&group, &receive, seen, deadline, waited).await?;
         }
     }
 
-    /// Ticks the partition before a receive if more than one batch of time-driven work is due.
-    /// Every receive must find messages that are visible again or queued behind expired ones. One
-    /// receive does this for all.
+    /// Ticks the partition before a receive, if more than one batch of time-driven work is due.
+    /// Otherwise the receive could miss messages that are visible again, or queued behind expired
+    /// ones. One receive ticks at a time, and the others wait for it.
     pub async fn catch_up_with_time(&self, group: &Group) {
         let is_due = || group.leads_with_lease() && self.is_behind(group);
         if !is_due() {
@@ -194,7 +198,8 @@ impl Polls {
 
     /// Whether a receive would get a non-empty reply.
     fn has_something(&self, group: &Group, invocation: &[u8], receive: &Receive) -> bool {
-        // The first attempt may still be in the log's pipeline. This reply is ordered behind it.
+        // The first attempt may not be applied yet. Proposing the retry orders it behind that
+        // attempt.
         if receive.again && group.has_unanswered() && !planted(Bug::AttemptOvertaken) {
             return true;
         }
@@ -204,8 +209,8 @@ impl Polls {
                 // Messages that stay visible are not in flight.
                 let has_room = receive.visibility_ms == 0 || !queue.is_full(now);
                 let has_new = !receive.again && has_room && queue.has_visible(now);
-                // A receive that only waits for a notification has already asked for any remembered
-                // result.
+                // A receive of zero messages only waits for a notification. Its caller has already
+                // requested any cached reply.
                 let is_known = receive.max > 0
                     && ((!invocation.is_empty() && queue.knows_invocation(invocation))
                         || queue.knows_attempt(&receive.attempt));
@@ -228,8 +233,8 @@ impl Polls {
         if rejects { rejected(Outcome::TooManyInFlight) } else { nothing() }
     }
 
-    /// Waits until there seems to be a message, which gives the receive its turn, or for another
-    /// reason to look again. Adds the time to `waited`.
+    /// Waits until there seems to be a message, and returns this receive's turn to take it. Returns
+    /// no turn if the leader changes or the deadline passes. Adds the time to `waited`.
     async fn next_turn(
         self: &Arc<Self>,
         group: &Arc<Group>,
@@ -251,7 +256,7 @@ impl Polls {
         Ok(turn)
     }
 
-    /// Joins the partition's waiters; the future ends when there seems to be a message.
+    /// Joins the partition's waiters. The future ends when there seems to be a message.
     fn wait(
         self: &Arc<Self>,
         group: &Arc<Group>,
@@ -275,7 +280,7 @@ impl Polls {
         partition.changed.notify_one();
         Ok(async move {
             let _place = place;
-            // The driver only ends together with its waiters, so an error also means "check again".
+            // The waking task drops a waiter that must check again, so an error also ends the wait.
             let _ = woken.await;
             Turn(partition)
         })
@@ -303,7 +308,7 @@ impl Polls {
             {
                 let mut state = partition.state.lock();
                 state.queue.retain(|waiter| !waiter.wake.is_closed());
-                // Drop waiters that do not know that the queue has grown.
+                // Dropping a waiter wakes it. It then tells its caller that the queue has grown.
                 state.queue.retain(|waiter| waiter.partitions >= partitions);
                 let mut left = visible;
                 while left > 0
@@ -352,8 +357,8 @@ fn rejected(outcome: Outcome) -> Reply {
     Reply::of(QueueReply { answer: Some(QueueAnswer::Rejected(outcome.into())) })
 }
 
-/// A receive that got nothing counts as use if the partition has invisible messages. If it were
-/// parked, the next receive would open it again.
+/// Counts an empty receive as use if the partition has invisible messages. If the partition were
+/// parked, the next receive would only open it again.
 fn keep_open_for_messages(group: &Group) {
     if group.replica().read(Machine::message_bytes) > 0 {
         group.note_use();
@@ -406,7 +411,8 @@ fn hold(turn: Option<Turn>, group: &Group) {
     });
 }
 
-/// A waiter's turn. When it ends, for any reason, the other waiters are checked again.
+/// A woken waiter's turn to take a message. When it is dropped, the other waiters are checked
+/// again.
 struct Turn(Arc<Partition>);
 
 impl Drop for Turn {

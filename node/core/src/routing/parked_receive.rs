@@ -1,6 +1,11 @@
-//! Receives on parked partitions. A partition with messages is opened. An empty one stays parked
-//! until a message is sent to it. A waiting consumer therefore costs one map entry and two small
-//! queries to the other nodes. A long wait sends these together with heartbeats.
+//! Executes receives on parked queue partitions, whose replicas are closed and have no leader.
+//!
+//! Consumers poll idle queues all the time, so a poll must not keep a partition open. A partition
+//! with messages is opened, but an empty one stays parked until a message is sent to it.
+//!
+//! This node may have missed a send. So it reports "no message" only if a majority of the replicas
+//! is parked and empty, both at the start and near the end of the wait. In a long wait, these two
+//! queries travel with the heartbeats between the nodes.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -20,10 +25,11 @@ use super::long_polls::nothing;
 
 /// How long another node may take to say whether its replica is parked.
 const ANSWER_MAX: Duration = Duration::from_secs(2);
-/// How long other nodes may take to learn of a new queue, and the pause between retries.
+/// How long other nodes may take to learn of a new queue.
 const NEWS_MAX: Duration = Duration::from_millis(500);
+/// The pause between queries during that time.
 const NEWS_PAUSE: Duration = Duration::from_millis(50);
-/// A wait of at least this number of heartbeats is long.
+/// A wait is long if it spans at least this many heartbeats.
 const LONG_WAIT_BEATS: u32 = 20;
 /// The most polls whose queries wait for heartbeats. Together they must not fill a link's queue.
 const ON_BEATS_MAX: usize = 2_048;
@@ -33,7 +39,7 @@ const ON_BEATS_MAX: usize = 2_048;
 enum All {
     /// A majority is parked and empty, so no acknowledged message remains.
     Empty,
-    /// One is open and has a leader, or has messages.
+    /// A replica has a leader or messages, or the local replica is no longer parked.
     InUse,
     /// Too few replicas answered.
     Unknown,
@@ -57,7 +63,7 @@ impl Local {
         Ok(done.after(before))
     }
 
-    /// Receives from a partition whose replica here is parked.
+    /// Receives from a partition whose local replica is parked. It is opened only if it is in use.
     pub(super) fn receive_asleep(self, id: GroupId, command: Bytes, wait: Duration) -> Execution {
         let received = async move {
             let begun = Instant::now();
@@ -68,7 +74,8 @@ impl Local {
             let left = Some(wait.saturating_sub(before));
             let done = match self.groups.get(id) {
                 None => self.wake(id, command, left).await?,
-                // The group has been opened and has a leader.
+                // Another call has opened the group meanwhile, and it may still be electing a
+                // leader.
                 Some(group) => {
                     group.wait_for_leader(WAKE_MAX).await?;
                     self.execute(id, command, left).await?
@@ -79,7 +86,8 @@ impl Local {
         received.boxed()
     }
 
-    /// Whether the partition has no message until `wait` is over.
+    /// Waits for up to `wait`, and returns whether the partition stayed parked and empty
+    /// throughout.
     async fn stays_asleep(&self, id: GroupId, wait: Duration) -> Result<bool, ProposeError> {
         self.groups.note_parked_read(id);
         let (end, cadence) = (Instant::now() + wait, self.groups.cadence());
@@ -87,7 +95,8 @@ impl Local {
         let place = (!wait.is_zero()).then(|| self.polls.place()).transpose();
         let is_long = wait >= cadence.spacing() * LONG_WAIT_BEATS;
         let asks_on_beats = is_long && place.is_ok() && self.polls.waiting() <= ON_BEATS_MAX;
-        // Other replicas have a message only if this node missed a wake, which is rare.
+        // The query can wait for a heartbeat. Other replicas have a message only if this node
+        // missed a wake, which is rare.
         if self.has_messages(id) || (asks_on_beats && !sleeps_until(cadence.next()).await) {
             return Ok(false);
         }
@@ -105,8 +114,8 @@ impl Local {
             && sleeps_until(end).await)
     }
 
-    /// Retries until a majority answers or `timeout` passes, because nodes learn of a new queue one
-    /// by one.
+    /// Whether a majority is parked and empty. It retries until a majority answers or `timeout`
+    /// passes, because the nodes learn of a new queue one by one.
     async fn is_empty(&self, id: GroupId, timeout: Duration) -> bool {
         let begun = Instant::now();
         loop {
@@ -121,7 +130,7 @@ impl Local {
         self.groups.parked_messages(id).unwrap_or_default().count > 0
     }
 
-    /// The combined state of a group's replicas, including this one.
+    /// Queries the group's other replicas until the state of a majority, with this one, is known.
     async fn all(&self, id: GroupId) -> All {
         if self.has_messages(id) {
             return All::InUse;

@@ -38,7 +38,9 @@ impl KindHandler for QueueHandler {
 }
 
 impl Local {
-    /// A queue partition's message counts, as this node knows them.
+    /// Returns the message counts of this node's replica of a queue partition. The reply says
+    /// whether the replica leads or is parked, so the caller can tell whether the counts are
+    /// current.
     pub fn counts(&self, group: GroupId) -> pb::CountsReply {
         let Some(group) = self.groups.get(group) else {
             return self.parked_counts(group);
@@ -78,7 +80,7 @@ impl Local {
             self.groups.open_soon(group);
         }
         if has_due != Some(false) {
-            // The counts may be stale. The caller retries.
+            // A delay or a timeout may have ended, so the counts may be stale. The caller retries.
             return pb::CountsReply::default();
         }
         let parked = self.groups.parked_messages(group);

@@ -1,5 +1,8 @@
-//! Compares where the nodes keep tiered objects. A node with another `--tier-url` would upload
-//! objects that the other replicas cannot find, and all replicas would drop their blocks.
+//! Checks that the nodes agree on the bucket and prefix of tiered storage.
+//!
+//! Replicas drop their local blocks once the leader has uploaded them. A leader with another
+//! `--tier-url` would upload objects that the other replicas cannot find, and the data would be
+//! unreadable for them.
 
 use raft::groups::Groups;
 use serde::{Deserialize, Serialize};
@@ -7,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::local::NODE;
 use super::router::{Answerer, Question, Router};
 
-/// Asks a node for its bucket and prefix. They are empty if it has no tiered storage.
+/// Asks a node for its bucket and prefix. The answer is empty if it has no tiered storage.
 #[derive(Serialize, Deserialize)]
 pub struct TierLocation;
 
@@ -30,7 +33,7 @@ impl Router {
     /// Checks that a majority of the nodes answers, and that all answers name one location.
     ///
     /// # Errors
-    /// A message for the operator.
+    /// If too few nodes answer, or one differs. The message is for the operator.
     pub async fn compare_tier_locations(&self) -> Result<(), String> {
         let answers = self.ask_all(&TierLocation).await;
         let own = answers.get(&self.me()).filter(|_| answers.len() > self.members().len() / 2);

@@ -1,5 +1,9 @@
-//! This node's view of the catalog: reads of the local replica, and a way to ensure that they are
-//! recent.
+//! This node's view of the catalog, the Raft group that records what exists and where.
+//!
+//! Every node has a replica of the catalog, so a request finds its resource without a network call.
+//! That replica may lag. A caller that must not see old data first calls `catch_up`, which gets a
+//! read index from the leader and waits until it is applied here. Resources are cached in parsed
+//! form (`view.rs`, `views.rs`).
 
 use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
@@ -30,8 +34,8 @@ pub use view::{Partition, Resource, View, rank, replicas};
 const ASK_TIMEOUT: Duration = Duration::from_secs(1);
 const RETRY_PAUSE: Duration = Duration::from_millis(20);
 
-/// Converts a resource's attributes into settings for its state machines. The services provide
-/// this.
+/// Converts a resource's attributes into settings for its state machines. Only the services know
+/// the attributes, so they implement this.
 pub(crate) trait Settings: Send + Sync {
     /// The command that gives `machine` the settings of its resource, if it has older ones.
     fn newer_settings(&self, key: &ResourceKey, machine: &Machine) -> Option<Bytes>;
@@ -42,7 +46,7 @@ pub struct CatalogView {
     group: Arc<Group>,
     peers: Arc<Peers>,
     views: RwLock<Views>,
-    /// Weak, because the services hold this view.
+    /// This reference is weak, because the services hold this view.
     settings: OnceLock<Weak<dyn Settings>>,
 }
 
@@ -62,7 +66,6 @@ impl CatalogView {
         self.settings.get()?.upgrade()?.newer_settings(key, machine)
     }
 
-    /// The catalog's group.
     pub fn group(&self) -> &Arc<Group> {
         &self.group
     }
@@ -75,12 +78,12 @@ impl CatalogView {
         })
     }
 
-    /// The other nodes.
+    /// The links to the other nodes.
     pub fn peers(&self) -> &Arc<Peers> {
         &self.peers
     }
 
-    /// A resource, if the local replica knows it.
+    /// Returns a resource if the local replica knows it. The answer may be out of date.
     pub fn resource_here<R: Resource>(&self, key: &ResourceKey) -> Option<Arc<View<R>>> {
         let known = self.views.read().get::<View<R>>(key);
         if let Some(view) = known.filter(|view| view.is_current(self)) {
@@ -149,7 +152,7 @@ impl CatalogView {
                 tokio::time::sleep(RETRY_PAUSE).await;
             }
         };
-        // Boxed: few sends get here, but every send's future would otherwise carry these 4 KiB.
+        // The future is boxed because few sends get here, but each would otherwise carry its 4 KiB.
         let done = tokio::time::timeout(timeout, Box::pin(caught_up)).await;
         done.unwrap_or(Err(ProposeError::NotLeader(None)))
     }
@@ -188,7 +191,7 @@ impl CatalogView {
     }
 }
 
-/// Makes the catalog enter an epoch before any other command. See
+/// Returns the prelude that makes a recovered catalog enter `epoch` before any other command. See
 /// `raft/machine/src/catalog/cluster/recovery.rs`.
 pub fn enters(epoch: u64) -> Option<Arc<Prelude>> {
     let enter = move |machine: &Machine| match machine.as_catalog() {

@@ -1,4 +1,7 @@
-//! Reads all groups of the catalog without holding up requests.
+//! Visits all groups of the catalog, one page at a time.
+//!
+//! A cluster may have a million groups. One scan under the catalog's lock would hold up requests,
+//! so the scan releases the lock and yields after each page.
 
 use raft::command::catalog::GroupRecord;
 use raft::types::GroupId;
@@ -8,7 +11,7 @@ use crate::routing::catalog::CatalogView;
 /// Groups to visit before yielding to other tasks: about a millisecond of work.
 pub const PAGE_GROUPS: usize = 1_000;
 
-/// Calls `look` with each group, in order and under the catalog's lock. The catalog may change
+/// Calls `visit` with each group, in order and under the catalog's lock. The catalog may change
 /// between two pages.
 pub async fn each_group(catalog: &CatalogView, mut look: impl FnMut(&GroupRecord)) {
     let mut first = GroupId::CATALOG;

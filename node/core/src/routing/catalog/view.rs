@@ -1,5 +1,9 @@
-//! A resource prepared for requests: its record, its parsed attributes and the locations of its
+//! A resource prepared for requests: its record, its parsed attributes and the nodes of its
 //! partitions.
+//!
+//! Parsing attributes and compiling a policy cost too much to repeat for each request. So a view is
+//! built once and cached (`views.rs`). Each use compares a few version numbers with the catalog,
+//! and the view is rebuilt if the record has changed or a partition has moved.
 
 use std::ops::Deref;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -16,7 +20,6 @@ use crate::access::Target;
 /// The parsed attributes of one resource type. A resource key names its type, so each key maps to
 /// one implementation.
 pub trait Resource: Send + Sync + 'static {
-    /// The resource type.
     const TYPE: ResourceType;
 
     /// Parses the record's attributes.
@@ -25,13 +28,12 @@ pub trait Resource: Send + Sync + 'static {
 
 /// A resource prepared for requests. Dereferences to its parsed attributes.
 pub struct View<R> {
-    /// The catalog's record.
     pub record: ResourceRecord,
-    /// Its partitions; at least one.
+    /// The partitions, in the order of their group ids.
     pub partitions: Vec<Partition>,
-    /// The parsed attributes.
     parsed: R,
-    /// Compiled at its first use, because the catalog is locked while a view is built.
+    /// The policy and tags, compiled at first use because the catalog is locked while a view is
+    /// built.
     target: OnceLock<Arc<Target>>,
     /// Each partition's placement version, and the version that has been carried out.
     places: Vec<(u64, u64)>,
@@ -44,15 +46,14 @@ pub struct View<R> {
 /// A partition of a resource.
 #[derive(Clone)]
 pub struct Partition {
-    /// Its group.
     pub group: GroupId,
     /// The nodes that have a replica, or may still have one.
     pub replicas: Arc<[NodeId]>,
-    /// The resource that it belongs to.
+    /// The resource that the partition belongs to.
     pub owner: Arc<Incarnation>,
 }
 
-/// One incarnation of a resource name.
+/// Identifies one resource among those that have had the same name, by its time of creation.
 pub struct Incarnation {
     key: ResourceKey,
     created_ms: u64,
@@ -119,7 +120,8 @@ impl<R: Resource> View<R> {
         is_same
     }
 
-    /// Whether this resource's partitions are unmoved, even if others have moved.
+    /// Whether this resource's partitions have stayed on their nodes, even if other groups have
+    /// moved.
     fn is_in_place(&self, catalog: &CatalogView) -> bool {
         let (is_so, placements) =
             catalog.read(|c| (places(c, &self.record) == self.places, c.placements()));
@@ -131,7 +133,8 @@ impl<R: Resource> View<R> {
 }
 
 impl<R> View<R> {
-    /// The resource's tags and its attribute `Policy`. `arn` must be its own, in any partition.
+    /// Returns the tags and the `Policy` attribute, for access checks. `arn` must be the resource's
+    /// own ARN, in any AWS partition.
     pub fn target(&self, arn: Arn<'_>) -> Arc<Target> {
         let compile = || {
             let arn = Arn::new(arn.service, arn.region, arn.account, arn.resource);
@@ -141,7 +144,8 @@ impl<R> View<R> {
         self.target.get_or_init(compile).clone()
     }
 
-    /// Maps a number to a partition. The same number gives the same partition.
+    /// Maps a number to a partition. The result is the same until the resource gets more
+    /// partitions.
     pub fn partition(&self, number: u64) -> &Partition {
         &self.partitions[(number % self.partitions.len() as u64) as usize]
     }
@@ -152,8 +156,8 @@ impl<R> View<R> {
         turns.map(move |turn| self.partition((number % self.partitions.len() as u64) + turn))
     }
 
-    /// The other partitions that `number` mapped to recently enough to hold a retry's first
-    /// attempt, newest first.
+    /// The other partitions that `number` mapped to before the resource grew, newest first. Only
+    /// recent ones are returned, because only they can hold the first attempt of a retry.
     pub fn earlier_partitions(&self, number: u64, now: Millis) -> impl Iterator<Item = &Partition> {
         let recent = self.record.growths.iter().rev();
         let recent = recent.take_while(move |growth| Millis(growth.at_ms).after(GROWTH_SPAN) > now);
@@ -173,8 +177,7 @@ impl<R> View<R> {
     }
 }
 
-/// The versions of the placements of a resource's partitions. A group that does not exist has no
-/// version.
+/// The placement versions of a resource's partitions. A group that does not exist gets `u64::MAX`.
 fn places(catalog: &Catalog, record: &ResourceRecord) -> Vec<(u64, u64)> {
     let groups = record.partitions.iter().map(|group| catalog.group(GroupId(*group)));
     groups
@@ -188,8 +191,8 @@ pub fn replicas(group: &GroupRecord) -> Vec<NodeId> {
     group.replicas.iter().chain(leaving).copied().map(NodeId).collect()
 }
 
-/// A node's rank among a group's live members, from 0. The first one does the single-node work for
-/// a parked group. `None` if the node is not a member or has no majority.
+/// A node's rank among a group's live replicas, from 0. A parked group has no leader, so the node
+/// of rank 0 does its work. `None` if the node is not among them, or if they are no majority.
 pub fn rank(
     record: &GroupRecord,
     node: NodeId,

@@ -1,4 +1,7 @@
-//! A cache of parsed resources.
+//! The cache of parsed resources (`view.rs`), so that a request need not parse attributes again.
+//!
+//! Each resource type has its own view type, so entries are stored as `Any`. Nothing tells the
+//! cache of a deletion. It sweeps out deleted resources as it grows.
 
 use std::any::Any;
 use std::collections::BTreeMap;
@@ -9,8 +12,8 @@ use raft::command::catalog::ResourceKey;
 /// A view of a resource, of the type that its key names.
 type AnyView = Arc<dyn Any + Send + Sync>;
 
-/// Parsed resources. Deleted ones are swept out whenever the number has doubled, so that an
-/// insertion takes constant time on average.
+/// Views by resource key. Those of deleted resources are swept out whenever the number of entries
+/// has doubled, so an insertion takes constant time on average.
 #[derive(Default)]
 pub(super) struct Views {
     by_key: BTreeMap<ResourceKey, AnyView>,

@@ -1,7 +1,11 @@
-//! Sends a command to its group's leader on any node, and returns the reply. This is the only layer
-//! that retries: it handles leader changes and broken connections until the request's deadline.
-//! Retries are safe because every command carries an invocation, by which the state machine answers
-//! a retry with the first reply.
+//! Sends a command to its group's leader on any node, and returns the reply.
+//!
+//! This is the only layer that retries a client's command. It handles leader changes and broken
+//! connections until the request's deadline. Retries are safe because the command carries an
+//! invocation: an idempotency key, by which the state machine answers a retry with the first reply.
+//!
+//! `target.rs` chooses the node for each attempt, and `outages.rs` shortens the deadline during a
+//! long outage. `service_call.rs` and `questions.rs` carry calls that do not go through a log.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -69,28 +73,26 @@ pub enum RouteError {
     Damaged(GroupId),
 }
 
-/// A command to route.
+/// An encoded command, with what the router needs to deliver it.
 #[derive(Clone, Debug)]
 pub struct Command {
-    /// The target group.
     pub group: GroupId,
-    /// Nodes that have a replica, in case this one has none.
+    /// The nodes that have a replica. They are tried if this node does not know the leader.
     pub replicas: Arc<[NodeId]>,
-    /// The encoded command.
     pub bytes: Bytes,
-    /// Set for a receive: how long it may wait for a message.
+    /// Set for a receive, which is a command that may wait for data. It holds the longest wait.
     pub receive: Option<Duration>,
 }
 
-/// Routes commands.
+/// Delivers commands to their leaders. A node has one router, for all services and workers.
 pub struct Router {
     groups: Arc<Groups>,
     peers: Arc<Peers>,
     local: Arc<Local>,
     timeout: Duration,
-    /// Commands that may wait for the leader of a partition that has none.
+    /// Bounds the commands that wait for their partition to get a leader.
     leaderless: Semaphore,
-    /// Groups that had no leader when they were asked last.
+    /// The groups whose last command found no leader.
     outages: Outages,
     /// Last known leaders of groups that have no replica here.
     hints: Mutex<BTreeMap<GroupId, NodeId>>,
@@ -136,8 +138,7 @@ impl Router {
     }
 
     /// Like `command`, but adds the time that a receive waited for a message to `waited`. If the
-    /// leader is lost, the whole attempt counts as waiting, because the true share is unknown. The
-    /// loss then costs only the time until the next attempt.
+    /// leader is lost, the whole attempt counts as waiting, because the true share is unknown.
     ///
     /// # Errors
     /// See [`RouteError`].
@@ -211,8 +212,8 @@ impl Router {
         Err(RouteError::Unavailable(command.group))
     }
 
-    /// Waits briefly because the command's group has no known leader. `place` is the command's slot
-    /// among those that wait for a leader.
+    /// Waits briefly because the command's group has no known leader. `permit` is the command's
+    /// slot among those that wait for a leader.
     async fn wait_for_any<'a>(
         &'a self,
         command: &Command,
@@ -236,7 +237,8 @@ impl Router {
         Ok(())
     }
 
-    /// Whether a group may have a leader: this node knows of one, or has no replica that would.
+    /// Whether a group may have a leader. It has none only if the local replica votes and knows
+    /// none.
     pub fn may_be_led(&self, group: GroupId) -> bool {
         let here = self.groups.get(group);
         here.is_none_or(|group| group.leadership().leader.is_some() || !group.votes())
@@ -298,7 +300,7 @@ impl Router {
                 }
             };
         }
-        // The leader would reject it, but a link might not even carry it there.
+        // The leader would reject the command, but it may be too large even for the link.
         if command.bytes.len() > COMMAND_BYTES_MAX {
             return Attempt::Failed(RouteError::TooLarge(command.group));
         }
@@ -346,8 +348,8 @@ impl Router {
                     Reason::Damaged => Attempt::Failed(RouteError::Damaged(group)),
                     Reason::Unintelligible => done(Reply::Unintelligible),
                     Reason::Quarantined => Attempt::Quarantined,
-                    // A replica that is not open there may be opening, or be gone for good: the
-                    // catalog knows.
+                    // That replica may be opening, or the group may be deleted. The retry checks
+                    // the catalog.
                     Reason::NoSuchGroup | Reason::Stopped | Reason::Unspecified => {
                         Attempt::Again(None)
                     }
@@ -360,8 +362,8 @@ impl Router {
         done(reply)
     }
 
-    /// Returns when this node's replica of the group follows another leader than `node`. A parked
-    /// replica follows none: then it returns when `node` falls silent.
+    /// Returns when the local replica follows a leader other than `node`. A parked replica knows no
+    /// leader, so then this returns when `node` stops sending heartbeats.
     async fn leader_changed_from(&self, group: GroupId, node: NodeId) {
         let is_parked = || self.groups.get(group).is_none() && self.groups.is_parked(group);
         while node != self.peers.me() && is_parked() {
@@ -382,8 +384,8 @@ impl Router {
         }
     }
 
-    /// Fetches a partition's message counts from its leader. `None` if no leader can be reached in
-    /// time.
+    /// Fetches a partition's message counts from its leader, or from a majority of parked replicas.
+    /// `None` if neither answers in time.
     pub async fn counts(&self, group: GroupId, replicas: &[NodeId]) -> Option<pb::CountsReply> {
         let begun = Instant::now();
         let mut parked = BTreeMap::new();
@@ -402,8 +404,8 @@ impl Router {
             }
             if let Some(counts) = counts.filter(|c| c.parked) {
                 let is_new = parked.insert(target, counts).is_none();
-                // Without an open majority, nothing can have changed since. One replica may have
-                // been down when the group was last parked.
+                // While a majority is parked, nothing can commit. The newest state wins, because a
+                // replica may have been down when the group was last parked.
                 if parked.len() > replicas.len() / 2 {
                     return parked.into_values().max_by_key(|c| c.last);
                 }
@@ -428,11 +430,12 @@ impl Router {
     }
 }
 
+/// The result of sending a command to one node.
 enum Attempt {
     Done(Done),
     Failed(RouteError),
-    /// Retry, at this node if one is hinted.
+    /// The command must be retried, at the named leader if there is one.
     Again(Option<NodeId>),
-    /// That node's replica is out of service.
+    /// The node's replica is quarantined: it was taken out of service after a fault.
     Quarantined,
 }

@@ -1,5 +1,7 @@
-//! Tracks groups whose commands found no leader. An election takes about a second, so a command
-//! waits for one. After a long outage, further commands fail fast.
+//! Tracks how long each group has been without a leader, to shorten the timeouts of its commands.
+//!
+//! An election takes about a second, so a command normally waits for one. During a long outage,
+//! waiting would only tie up the node's requests, so later commands fail sooner.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -21,8 +23,9 @@ const OUTAGES_MAX: usize = 65_536;
 pub(super) struct Outages(Mutex<BTreeMap<GroupId, Outage>>);
 
 struct Outage {
-    /// When a command first failed to find the leader, and when one last did.
+    /// When a command first failed to find the leader.
     since: Instant,
+    /// When a command last failed to find it.
     last: Instant,
 }
 

@@ -1,7 +1,9 @@
-//! Asks one node, all nodes or a leader for what they know locally. This needs no majority.
+//! Asks one node, all nodes or a group's leader for what they know locally.
 //!
-//! A question is a service call whose head is the question's name. The payloads are JSON. Only
-//! nodes can make such calls, so the asking node must have checked its caller's permissions.
+//! Status reports and the console use this. It needs no log and no majority, so it works while the
+//! cluster is in trouble. A question is a service call whose head is the question's name, and whose
+//! payload is JSON. The answering node trusts its peers, so the asking node must have checked its
+//! caller's permissions.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -18,28 +20,28 @@ use crate::routing::catalog::Partition;
 
 /// How long a leader may take to answer.
 const LEADER_TIMEOUT: Duration = Duration::from_secs(5);
-/// A larger answer is not sent. It leaves room in a message between peers.
+/// A larger answer is not sent, so that each answer fits into one message between peers.
 const ANSWER_BYTES_MAX: usize = 48 << 20;
 
 /// The part of a node that answers some questions.
 pub trait Answerer {
     /// A service's signing name, or [`NODE`](crate::routing::local::NODE).
     const SERVICE: &'static str;
-    /// Whether askers try to connect to a node that seems to be down. They then never miss a node
-    /// that has just restarted, but wait longer for one that is cut off.
+    /// Whether the asking node tries to connect to a node that seems to be down. It then never
+    /// misses a node that has just restarted, but waits longer for one that is cut off.
     const IS_WORTH_CONNECTING: bool;
 }
 
 /// A question to a node.
 pub trait Question: Serialize + DeserializeOwned {
-    /// Its name between nodes. An incompatible change needs a new name.
+    /// The question's name on the wire. An incompatible change needs a new name.
     const NAME: &'static str;
     /// How long a node may take to answer.
     const TIMEOUT: Duration = Duration::from_secs(1);
     type Answerer: Answerer;
     type Answer: Serialize + DeserializeOwned;
 
-    /// `None` if this node cannot answer.
+    /// Computes the answer on the node that was asked. `None` if that node cannot answer.
     fn answer(self, answerer: &Self::Answerer) -> impl Future<Output = Option<Self::Answer>>;
 }
 
@@ -51,7 +53,6 @@ impl Router {
         others.filter(|node| *node != self.me()).chain([self.me()]).collect()
     }
 
-    /// This node's id.
     pub fn me(&self) -> NodeId {
         self.peers.me()
     }
@@ -90,7 +91,7 @@ impl Router {
     }
 }
 
-/// Answers `asked`, whose head is `Q`'s name.
+/// Answers a request whose head is the name of `Q`.
 pub async fn answer_as<Q: Question>(
     answerer: &Q::Answerer,
     asked: ServiceMessage,

@@ -1,6 +1,7 @@
-//! Calls a service on a given node or on the leader of a group, for state that is kept in memory.
+//! Calls a service on a given node, or on the leader of a group, without going through a log.
 //!
-//! Such a call has no idempotency key, so it is retried only while no node has taken it.
+//! Services use this for state that one node keeps in memory. Such a call has no idempotency key,
+//! so it is retried only while it is certain that no node has taken it.
 
 use std::sync::Weak;
 use std::time::Duration;
@@ -16,7 +17,7 @@ use super::{Command, RETRY, Router};
 use crate::routing::catalog::Partition;
 use crate::routing::local::Callee;
 
-/// How long a deposed leader has to answer. It may give back a call that it has not started.
+/// How long a deposed leader has to answer. It may still decline a call that it has not started.
 const DEPOSED_WAIT: Duration = Duration::from_secs(1);
 
 /// Why a call to a service has no answer.
@@ -73,7 +74,8 @@ impl Router {
                     }
                     return Ok(message);
                 }
-                // A local replica soon knows the leader itself.
+                // Only a node without a replica needs the hint. A local replica soon learns the
+                // leader itself.
                 let needs_hint = self.groups.get(group).is_none() && reply.leader != 0;
                 hint = needs_hint.then_some(NodeId(reply.leader));
             }
@@ -92,7 +94,8 @@ impl Router {
         timeout: Duration,
     ) -> Option<ServiceMessage> {
         let reply = async {
-            // A link connects at its first use. The others tell whether that is worth waiting for.
+            // A link connects at its first use. Waiting for it is useful only while another link to
+            // the node is up.
             while node != self.peers.me() && !self.peers.services(node)?.is_connected() {
                 tokio::time::sleep(RETRY.pause(0)).await;
                 if !self.peers.is_connected(node) {

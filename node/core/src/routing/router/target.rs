@@ -1,4 +1,8 @@
 //! Chooses the node for a command's next attempt.
+//!
+//! A node with an open replica knows the group's leader. Any other node uses a cached hint, or
+//! tries the replicas in turn until one leads or names the leader. Replicas that turn out to be
+//! quarantined, which means out of service after a fault, are skipped.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +15,7 @@ const PROBE_ATTEMPTS: usize = 8;
 /// The most leader hints kept.
 const HINTS_MAX: usize = 65_536;
 
-/// The nodes whose replicas of a group were found quarantined while a command was on its way.
+/// The replicas of a group that one command's attempts have found quarantined.
 pub(super) struct Broken<'a> {
     pub(super) me: NodeId,
     pub(super) replicas: &'a [NodeId],
@@ -21,16 +25,17 @@ pub(super) struct Broken<'a> {
 }
 
 impl Broken<'_> {
-    /// Adds a node. Returns whether the group can have no leader any more: a majority of its
-    /// replicas is quarantined.
+    /// Adds a node. Returns whether a majority of the replicas is quarantined, so that the group
+    /// cannot have a leader.
     pub(super) fn has_majority(&mut self, node: NodeId) -> bool {
         self.nodes.insert(node);
         let broken = self.replicas.iter().filter(|node| self.nodes.contains(node));
         !self.replicas.is_empty() && broken.count() > self.replicas.len() / 2
     }
 
-    /// The node to ask: `known`, or another replica in turn if that one is quarantined. With none
-    /// known, another one is asked now and then: it may be quarantined.
+    /// Returns the node to try: the `known` one, or the next replica if that one is quarantined.
+    /// Without a known leader it probes another replica now and then, to learn whether that is
+    /// quarantined.
     pub(super) fn choose(&mut self, known: Option<NodeId>, attempt: usize) -> Option<NodeId> {
         match known {
             Some(node) if !self.nodes.contains(&node) => return known,
@@ -96,7 +101,8 @@ impl Router {
         if let Some(known) = self.hints.lock().get(&command.group) {
             return Some(*known);
         }
-        // The first replica should lead. One that is parked here can be woken.
+        // The first replica is the preferred leader. This node counts only if it has a parked
+        // replica to wake.
         let is_closed = !self.groups.is_parked(command.group);
         let mut asked: Vec<NodeId> = command
             .replicas
