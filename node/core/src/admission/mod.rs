@@ -1,8 +1,10 @@
-//! Admission control. Every node watches its disk and memory (`watch.rs`) and reports to its peers.
-//! Above the high watermark, its largest accounts may not grow (`usage.rs`). In the cluster's own
-//! account, that holds only for the largest resources (`largest.rs`). Above the hard watermark,
-//! nothing may grow. Video has a share of its own (`video.rs`), and so has each account
-//! (`accounts.rs`). Cached replies have a budget (`replies.rs`).
+//! Admission control: throttles writes before a node runs out of disk or memory.
+//!
+//! Every node watches its disk and memory (`watch.rs`) and reports to its peers. Above the high
+//! watermark, its largest accounts may not grow (`usage.rs`). In the cluster's own account, that
+//! holds only for the largest resources (`largest.rs`). Above the hard watermark, nothing may grow.
+//! Bulk data such as video has a share of its own (`bulk.rs`), and so has each account
+//! (`accounts.rs`). The replies that are cached for retries have a budget (`replies.rs`).
 //!
 //! A leader throttles the commands that add bytes unless a majority of the group has room
 //! (`raft/src/group/backpressure.rs`). The client gets the service's throttling error, which SDKs
@@ -18,32 +20,30 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use bytes::Bytes;
 use parking_lot::Mutex;
 use raft::group::{Group, Growth, ProposeError};
-use raft::machine::{Machine, MachineKind};
+use raft::machine::Machine;
 
 mod accounts;
+mod bulk;
 mod calls;
 mod largest;
 mod limits;
 mod marks;
 mod replies;
 mod usage;
-mod video;
 mod watch;
 
 pub use accounts::{Accounts, LimitUse};
+pub use bulk::BulkUsage;
 pub(crate) use calls::{Throttled, Turn};
 pub use limits::DefaultLimits;
 pub use marks::Marks;
 use replies::{OverShare, Stopped};
-pub use video::VideoUsage;
 pub use watch::{Watched, watch};
 
 /// The parts of a node that are above their high watermark.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Full {
-    /// The disk is above its high watermark.
     pub disk: bool,
-    /// Memory is above its high watermark.
     pub memory: bool,
 }
 
@@ -72,7 +72,6 @@ pub struct Admission {
 }
 
 impl Admission {
-    /// Starts with nothing full.
     pub fn new() -> Arc<Admission> {
         Arc::default()
     }
@@ -110,10 +109,10 @@ impl Admission {
         if growth == Growth::Allowed {
             return Ok(());
         }
-        // A retry is recognised only once its first attempt is applied. That matters most for a
-        // shard: its reply reports the records as not put, so the client makes a new call.
+        // A retry is recognised only once its first attempt is applied. If throttling is final, a
+        // retry that is throttled too early makes the client write the same data in a new call.
         let is_settled = group.is_ready_leader()
-            && !(group.kind() == MachineKind::Shard && group.has_unanswered());
+            && !(group.has_unanswered() && group.replica().read(Machine::is_throttling_final));
         if !group.replica().read(|machine| machine.adds_bytes(command)) {
             return Ok(());
         }

@@ -1,4 +1,8 @@
-//! Watches this node's disk and memory.
+//! The background task that measures this node's disk and memory for admission control.
+//!
+//! It compares them with the watermarks (`marks.rs`), decides which accounts and groups may not
+//! grow, and records that for the peers. Commands then read only the result, so admitting one is
+//! cheap.
 //!
 //! A log that cannot be purged needs no watermark of its own. Its files, spares included, occupy
 //! their full length on the watched disk, so they count towards its high watermark. The metric
@@ -17,9 +21,9 @@ use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 use super::accounts::{Accounts, Measured};
+use super::bulk::{BulkShare, BulkUsage};
 use super::marks::{self, Bounds, Gauge, Marks};
 use super::usage::Usage;
-use super::video::{VideoShare, VideoUsage};
 use super::{Admission, Full, largest, replies};
 
 /// The interval between disk checks. The disk must not be able to fill up from the high watermark
@@ -27,12 +31,12 @@ use super::{Admission, Full, largest, replies};
 const INTERVAL: Duration = Duration::from_millis(150);
 /// Disk checks per memory check. A memory check queries every updated replica.
 const MEMORY_LOOKS: u32 = 6;
-/// Memory is also checked once the log has taken one of this many parts of the memory or the disk.
+/// Memory is also checked when the log has grown by the memory or the disk, divided by this number.
 const BURST_PARTS: u64 = 32;
-/// A node is overloaded if tasks wait this long for their turn in most checks.
+/// A node is overloaded if, in most checks, a task waits this long to be scheduled.
 const LAG_MAX: Duration = Duration::from_millis(20);
 
-/// The latest measurements.
+/// The latest measurements, for metrics and status reports. Clones share them.
 #[derive(Clone, Default)]
 pub struct Watched(Arc<Mutex<Found>>);
 
@@ -41,7 +45,7 @@ struct Found {
     space: Option<Space>,
     memory_bytes: u64,
     memory_limit_bytes: Option<u64>,
-    video: VideoUsage,
+    bulk: BulkUsage,
     throttles_accounts: bool,
 }
 
@@ -51,9 +55,9 @@ impl Watched {
         self.0.lock().throttles_accounts
     }
 
-    /// How much of its share of the disk video uses.
-    pub fn video(&self) -> VideoUsage {
-        self.0.lock().video
+    /// How much of its share of the disk bulk data uses.
+    pub fn bulk(&self) -> BulkUsage {
+        self.0.lock().bulk
     }
 
     /// The bytes of cached replies beyond which writes are throttled.
@@ -68,13 +72,14 @@ impl Watched {
     }
 }
 
-/// Watches until `stop`. A disk or memory that the system reports nothing about is never full.
+/// Measures until `stop` is cancelled. A disk or memory of unknown size never counts as full.
+/// `on_bulk_throttled` is called each time that the throttling of bulk data starts.
 ///
 /// # Errors
 /// Never fails. The signature matches the node's other tasks.
 pub async fn watch(
     (admission, accounts): (Arc<Admission>, Arc<Accounts>),
-    watched: Watched,
+    (watched, on_bulk_throttled): (Watched, fn(BulkUsage)),
     marks: Marks,
     env: Env,
     data_dir: PathBuf,
@@ -94,15 +99,15 @@ pub async fn watch(
     let mut interval = groups.cadence().every(INTERVAL);
     let (mut disk, mut memory, mut looks) = (Gauge::default(), Gauge::default(), 0_u32);
     let (mut usage, mut of_cluster) = (Usage::new(&groups), Full::default());
-    // One bit of `late` for each of the last checks.
+    // `late` has one bit for each of the last eight checks, set if the scheduler lagged.
     let (mut late, mut logged_bytes) = (0_u8, 0);
-    let mut video = VideoShare::default();
+    let mut bulk = BulkShare::new(on_bulk_throttled);
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
         worker.wake();
         late = late << 1 | u8::from(lag().await > LAG_MAX);
         let (space, before) = (watched.0.lock().space, (disk.full, groups.is_pressed()));
         let disk_room =
-            space.map(|it| look_at_disk(&mut disk, &marks, &groups, it, watched.video()));
+            space.map(|it| look_at_disk(&mut disk, &marks, &groups, it, watched.bulk()));
         let (disk_bytes, logged) = (space.map(|it| it.total_bytes), groups.wal().stats().bytes);
         let is_burst = |all: u64| logged.saturating_sub(logged_bytes) > all / BURST_PARTS;
         let is_due = looks.is_multiple_of(MEMORY_LOOKS)
@@ -110,7 +115,7 @@ pub async fn watch(
             || limit.into_iter().chain(disk_bytes).any(is_burst);
         if is_due {
             logged_bytes = logged;
-            video.measure(&groups).await;
+            bulk.measure(&groups).await;
             usage.measure(&groups).await;
             admission.over_share.set(usage.replies.over_share(replies::budget_bytes(limit)));
             usage.replies.expire(&groups);
@@ -135,29 +140,30 @@ pub async fn watch(
                 disk_bytes,
             });
         }
-        let of_video = video.look(&marks, space, groups.wal().segment_bytes());
-        watched.0.lock().video = of_video;
-        report(&admission, &groups, [disk, memory], &video, space, (of_cluster, is_due)).await;
+        let bulk_usage = bulk.look(&marks, space, groups.wal().segment_bytes());
+        watched.0.lock().bulk = bulk_usage;
+        report(&admission, &groups, [disk, memory], &bulk, space, (of_cluster, is_due)).await;
         looks = looks.wrapping_add(1);
     }
     Ok(())
 }
 
-/// How long a task waits for its turn.
+/// Measures how long a ready task waits to be scheduled.
 async fn lag() -> Duration {
     let before = Instant::now();
     tokio::task::yield_now().await;
     before.elapsed()
 }
 
-/// Returns the `room` for [`Usage::largest`]. Accounts are throttled before the high watermark,
-/// because one that writes fast goes on until the other nodes have noticed too.
+/// Checks the disk against its watermarks. Returns the bytes left if the largest accounts must be
+/// throttled. That starts below the high watermark, because a fast writer continues until the other
+/// nodes have noticed too.
 fn look_at_disk(
     disk: &mut Gauge,
     marks: &Marks,
     groups: &Groups,
     space: Space,
-    video: VideoUsage,
+    bulk: BulkUsage,
 ) -> Option<u64> {
     let bounds = marks.disk(space, groups.wal().segment_bytes());
     let used = space.total_bytes.saturating_sub(space.free_bytes);
@@ -170,19 +176,19 @@ fn look_at_disk(
     }
     // The log's contents may have to be written once more before they can be purged.
     groups.press(used.saturating_add(groups.wal().used_bytes()) >= bounds.low);
-    report_free(groups, space, bounds, video);
+    report_free(groups, space, bounds, bulk);
     let room = if disk.full { bounds.hard.saturating_sub(used) } else { u64::MAX };
     (disk.full || groups.is_pressed()).then_some(room)
 }
 
-/// Records what the disk can still take.
-fn report_free(groups: &Groups, space: Space, bounds: Bounds, video: VideoUsage) {
+/// Records how much more the disk can take, for placement and for incoming snapshots.
+fn report_free(groups: &Groups, space: Space, bounds: Bounds, bulk: BulkUsage) {
     let used = space.total_bytes.saturating_sub(space.free_bytes);
     let free = FreeSpace {
         bytes: bounds.low.saturating_sub(used),
-        bulk_bytes: match video.is_throttled {
+        bulk_bytes: match bulk.is_throttled {
             true => 0,
-            false => video.limit_bytes.unwrap_or(u64::MAX).saturating_sub(video.bytes),
+            false => bulk.limit_bytes.unwrap_or(u64::MAX).saturating_sub(bulk.bytes),
         },
     };
     groups.shortages().report_free(groups.me(), free);
@@ -191,13 +197,13 @@ fn report_free(groups: &Groups, space: Space, bounds: Bounds, video: VideoUsage)
     groups.shortages().set_snapshot_room(room);
 }
 
-/// Records how short of space this node is. `of_cluster` is what the cluster's account has filled.
-/// `is_stale` forces a new list of its largest resources.
+/// Records how short of space this node is. `of_cluster` says whether the cluster's own account is
+/// among the largest by disk or memory. `is_stale` forces a new list of its largest resources.
 async fn report(
     admission: &Admission,
     groups: &Groups,
     [disk, memory]: [Gauge; 2],
-    video: &VideoShare,
+    bulk: &BulkShare,
     space: Option<Space>,
     (of_cluster, is_stale): (Full, bool),
 ) {
@@ -209,12 +215,12 @@ async fn report(
         let on_disk = if is_log_short { 0 } else { on_disk };
         let free_bytes = on_disk.saturating_add(groups.wal().free_bytes());
         Some(Shortage::Full { free_bytes, only_memory: !full.disk })
-    } else if full.any() || video.is_throttled() {
+    } else if full.any() || bulk.is_throttled() {
         match groups.shortages().of(groups.me()) {
             known @ Some(Shortage::Largest(_)) if !is_stale && full == admission.own() => known,
             _ => {
                 let mut throttled = largest::groups(groups, of_cluster).await;
-                throttled.extend(video.throttled());
+                throttled.extend(bulk.throttled());
                 Some(Shortage::Largest(throttled))
             }
         }

@@ -1,5 +1,9 @@
-//! Commands that a node issues itself, not on behalf of a call. Each is safe to retry any number of
-//! times.
+//! A typed client for the commands that a node issues itself, outside any client's call.
+//!
+//! Workers use it to reach groups on any node. Each method encodes one kind's command, sends it
+//! through the router, and decodes the reply. The router may retry, so a command must either be
+//! safe to repeat or carry an invocation: the idempotency key by which a machine recognises a
+//! retry.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -14,7 +18,6 @@ use raft::command::shard::{
     ReadRecords, Records, ShardAnswer, ShardCommand, ShardOp, ShardRejection, ShardReply,
 };
 use raft::command::topic::{List, Listed, TopicAnswer, TopicCommand, TopicOp, TopicReply};
-use raft::command::video::VideoReply;
 use raft::machine::Reply;
 use raft::types::{GroupId, NodeId};
 
@@ -24,9 +27,9 @@ use super::router::{Command, RouteError, Router};
 /// Issues a node's own commands.
 #[derive(Clone)]
 pub struct InternalClient {
-    /// Locates groups.
+    /// Knows the nodes that have a group's replicas.
     pub catalog: Arc<CatalogView>,
-    /// Finds their leaders.
+    /// Finds a group's leader, and retries.
     pub router: Arc<Router>,
 }
 
@@ -77,7 +80,8 @@ impl InternalClient {
         }
     }
 
-    /// Executes a command on a group of events; only once, unless `invocation` is empty.
+    /// Executes a command on a group of events. A retry takes no effect, unless `invocation` is
+    /// empty.
     ///
     /// # Errors
     /// As for [`InternalClient::queue`].
@@ -155,17 +159,17 @@ impl InternalClient {
         }
     }
 
-    /// Executes a command on a video stream. `wait` is set for a query, and holds how long it may
-    /// wait for a fragment.
+    /// Executes an encoded command on a group of any kind, and decodes its reply. `wait` is set for
+    /// a receive, and holds how long it may wait for data.
     ///
     /// # Errors
     /// As for [`InternalClient::queue`].
-    pub async fn video(
+    pub async fn execute<R: Message + Default + 'static>(
         &self,
         group: GroupId,
         bytes: Bytes,
         wait: Option<Duration>,
-    ) -> Result<VideoReply, RouteError> {
+    ) -> Result<R, RouteError> {
         let command = Command { group, replicas: self.replicas(group), bytes, receive: wait };
         let reply = self.router.command(command).await?;
         reply.into_message().ok_or(RouteError::Unavailable(group))

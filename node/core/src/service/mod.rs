@@ -45,6 +45,7 @@ use crate::access::{Credentials, Target};
 use crate::meters::Gauges;
 use crate::metrics::{Declaration, Page};
 use crate::routing::catalog::{CatalogView, Settings};
+use crate::routing::kinds::KindHandlers;
 use crate::routing::local::Callee;
 use crate::workers::Workers;
 
@@ -100,6 +101,12 @@ pub trait Service: std::any::Any + Dispatch + Send + Sync {
 
     /// Whether an unsigned call reaches the operation's permissions, as the anonymous principal.
     fn accepts_unsigned(&self, _operation: &str) -> bool {
+        false
+    }
+
+    /// Whether this service changes the limits of accounts. No limit applies when the cluster's
+    /// root user calls it, so that a limit can always be lifted.
+    fn manages_accounts(&self) -> bool {
         false
     }
 
@@ -189,6 +196,9 @@ pub trait Service: std::any::Any + Dispatch + Send + Sync {
 pub trait Registry: Send + Sync {
     /// Creates the services, once the node belongs to a cluster.
     fn start(&self, backend: &Backend) -> Vec<Box<dyn Service>>;
+
+    /// Creates the handlers for the kinds of state machines, before the node opens its ports.
+    fn kind_handlers(&self) -> KindHandlers;
 
     /// The declarations of all metrics on `/metrics`.
     fn metrics(&self) -> &'static [&'static Declaration];

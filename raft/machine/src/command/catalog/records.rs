@@ -156,6 +156,10 @@ impl ResourceType {
             _ => None,
         }
     }
+
+    /// The types whose machines have [`LogPolicy::is_bulk`](crate::LogPolicy::is_bulk). Together
+    /// they may take only a share of each disk.
+    pub const BULK: [ResourceType; 1] = [ResourceType::VideoStream];
 }
 
 /// Identifies a resource by type, account, region and name. The default type is a queue.
