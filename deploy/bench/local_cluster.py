@@ -19,7 +19,7 @@ from pathlib import Path
 
 sys.dont_write_bytecode = True
 sys.path.append(str(Path(__file__).resolve().parents[2] / "node/tests/clients/python"))
-from flooding.wire import request  # noqa: E402
+from security.flooding.wire import request  # noqa: E402
 
 HOST = "127.0.0.1"
 ROOT = ("root", "a-secret-of-twenty-or-more-characters")

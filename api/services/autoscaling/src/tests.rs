@@ -1,4 +1,4 @@
-//! The rules that depend on time or on workers. `autoscaling_conformance.py` tests the operations.
+//! The rules that depend on time or on workers. `autoscaling/conformance.py` tests the operations.
 
 use api_wire::timestamp::Timestamp;
 use api_wire::validation::Request;

@@ -1,6 +1,6 @@
 "use strict";
 /**
- * Plays session URLs in Chromium, for video_players.py. Each line of input is a list of goals:
+ * Plays session URLs in Chromium, for video/players.py. Each line of input is a list of goals:
  * `{url, seconds}`, or `{url}` to play quickly to the end. Each line of output has the players'
  * states once all goals are reached. A player stays open between lines.
  */

@@ -22,12 +22,12 @@ fn pass_in_mode(mode: &str, script: &str) {
 
 #[test]
 fn enforce_mode() {
-    pass_in_mode("enforce", "access_enforced.py");
+    pass_in_mode("enforce", "access/enforced.py");
 }
 
 #[test]
 fn audit_mode() {
-    pass_in_mode("audit", "access_audited.py");
+    pass_in_mode("audit", "access/audited.py");
 }
 
 #[test]
@@ -48,7 +48,7 @@ fn accounts_are_a_boundary() {
     ];
     let flags = [flags.as_flattened(), &["--private-endpoints"]].concat();
     let cluster = Cluster::start_enforcing(3, &flags);
-    let mut script = venv::script("account_boundary.py");
+    let mut script = venv::script("access/account_boundary.py");
     root::sign_in(&mut script)
         .env("AUDIT_LOG", &log)
         .env("STORE_PORT", ports.address(0).port().to_string())

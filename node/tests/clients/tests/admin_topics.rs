@@ -7,7 +7,7 @@ use crate::tools::{run_script, venv};
 
 #[test]
 fn topics_and_streams_are_inspected_and_peeked() {
-    let mut script = venv::script("admin_topics.py");
+    let mut script = venv::script("admin/topics.py");
     Load::Busy.reserve();
     let store = Seaweed::start();
     let own = ["--private-endpoints", "--park-after-seconds", "1", FAILOVER[0], FAILOVER[1]];

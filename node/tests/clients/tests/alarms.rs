@@ -7,7 +7,7 @@ use crate::tools::{run_script, venv};
 #[test]
 fn boto3_and_the_command() {
     Load::Busy.reserve();
-    let mut script = venv::script("alarms.py");
+    let mut script = venv::script("cloudwatch/alarms.py");
     script.env("MILLRACE_BINARY", env!("CARGO_BIN_EXE_millrace"));
     root::sign_in(&mut script);
     let cluster = Cluster::start_enforcing(1, &[]);

@@ -20,7 +20,7 @@ fn each_operation_refuses_callers_without_its_permissions() {
     }
     cluster.restart(&[0, 1, 2]);
     let run = |flags: &[&str]| {
-        let mut script = venv::script("all_operations.py");
+        let mut script = venv::script("all_services/all_operations.py");
         root::sign_in(&mut script);
         script.arg("--session").arg(cluster.directory().join("session.json")).args(flags);
         run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));

@@ -20,7 +20,7 @@ fn each_member_has_its_effect_is_stored_or_is_rejected() {
     // The script plays the runners, and `dev`'s own would take their work.
     let flags = [flags.as_flattened(), &["--no-runner"]].concat();
     let (dev, _) = Dev::start(directory.path(), ports.address(0).port(), &flags);
-    let mut script = venv::script("all_settings.py");
+    let mut script = venv::script("all_services/all_settings.py");
     root::sign_in(&mut script).arg(format!("http://{}", ports.address(0)));
     assert!(script.status().unwrap().success());
     dev.stop();

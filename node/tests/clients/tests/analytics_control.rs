@@ -11,5 +11,5 @@ fn boto3_manages_applications() {
     let store = Seaweed::start();
     let quotas = ["--quota-applications=2", "--quota-function-code-bytes=4000000"];
     let flags = [&store.flags()[..], &quotas].concat();
-    pass_enforcing(&flags, [venv::script("analytics_control.py")]);
+    pass_enforcing(&flags, [venv::script("analytics/control.py")]);
 }

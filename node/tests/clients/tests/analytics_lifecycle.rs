@@ -9,7 +9,7 @@ use crate::lambda::script;
 
 #[test]
 fn applications_follow_calls_and_a_scripted_runner() {
-    let mut script = script("analytics_lifecycle.py");
+    let mut script = script("analytics/lifecycle.py");
     root::sign_in(&mut script);
     let mut cluster = Cluster::start_enforcing(3, &["--service-metrics=true"]);
     script.args(cluster.endpoints());

@@ -13,7 +13,7 @@ fn boto3_and_the_command() {
         "--scaling-template=hook=webhook:http://127.0.0.1:1",
     ];
     let cluster = Cluster::start_enforcing(1, &flags);
-    for name in ["autoscaling_conformance.py", "launch_templates.py"] {
+    for name in ["autoscaling/conformance.py", "autoscaling/launch_templates.py"] {
         let mut script = venv::script(name);
         script.env("MILLRACE_BINARY", env!("CARGO_BIN_EXE_millrace"));
         root::sign_in(&mut script);

@@ -8,7 +8,7 @@ use crate::tools::venv;
 fn backups_harm_no_other_backup_and_survive_bad_groups() {
     Load::Busy.reserve();
     let ports = Ports::reserve().unwrap();
-    let mut script = venv::script("backups.py");
+    let mut script = venv::script("storage/backups.py");
     script.arg(millrace_command().get_program()).arg(ports.address(0).port().to_string());
     run(&mut script).unwrap_or_else(|failure| panic!("{failure}"));
 }

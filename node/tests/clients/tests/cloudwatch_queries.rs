@@ -8,7 +8,7 @@ use crate::tools::{compiled, run_script, venv};
 
 #[test]
 fn boto3_in_three_protocols() {
-    pass(venv::script("cloudwatch_queries.py"));
+    pass(venv::script("cloudwatch/queries.py"));
 }
 
 #[test]

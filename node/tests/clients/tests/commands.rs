@@ -19,7 +19,7 @@ fn drills_and_every_command() {
         "--no-runner",
     ];
     let (dev, _) = Dev::start(directory.path(), ports.address(0).port(), &flags);
-    for name in ["commands.py", "sql.py"] {
+    for name in ["cli/commands.py", "cli/sql.py"] {
         let mut script = venv::script(name);
         root::sign_in(&mut script)
             .env("MILLRACE_BINARY", harness::millrace_command().get_program())

@@ -30,7 +30,7 @@ fn on_dev(flags: &[&str], scripts: impl IntoIterator<Item = Command>) {
 
 #[test]
 fn drills_and_access() {
-    on_dev(&[], [npm::script("console/drills.js"), venv::script("admin_access.py")]);
+    on_dev(&[], [npm::script("console/drills.js"), venv::script("admin/permissions.py")]);
 }
 
 /// The script runs the provider, writes its certificate, and shifts the nodes' clocks. It needs
@@ -84,7 +84,7 @@ fn the_clusters_page() {
 
 #[test]
 fn files_and_origins() {
-    pass([venv::script("console_http.py")]);
+    pass([venv::script("admin/console_http.py")]);
 }
 
 #[test]

@@ -10,7 +10,7 @@ use crate::tools::{run_script, venv};
 #[test]
 fn metrics_are_stored_and_listed_within_limits() {
     Load::Busy.reserve();
-    let mut script = venv::script("custom_metrics.py");
+    let mut script = venv::script("cloudwatch/custom_metrics.py");
     let flags = ["--cloudwatch-custom-series-max=1000", "--cloudwatch-history-bytes-max=4000000"];
     let cluster = Cluster::start_on_disks(1, 256 << 20, &flags);
     script.args(["storage".to_owned(), cluster.admin(0).to_string(), cluster.disk(0)]);
@@ -21,7 +21,7 @@ fn metrics_are_stored_and_listed_within_limits() {
 #[test]
 fn each_put_counts_once_while_nodes_are_killed() {
     Load::Busy.reserve();
-    let mut script = venv::script("custom_metrics.py");
+    let mut script = venv::script("cloudwatch/custom_metrics.py");
     // Frequent checkpoints move blocks to files, and make a restarted node need a snapshot.
     let mut cluster = Cluster::start_with(3, &[FAILOVER, ["--checkpoint-bytes", "65536"]].concat());
     let runtime = tokio::runtime::Runtime::new().unwrap();

@@ -8,7 +8,8 @@ use crate::tools::venv;
 #[test]
 fn a_good_copy_is_found_and_any_other_loss_takes_one_command() {
     Load::Busy.reserve();
-    let (mut script, cluster) = (venv::script("damage_matrix.py"), Cluster::describe_only(3));
+    let (mut script, cluster) =
+        (venv::script("storage/damage_matrix.py"), Cluster::describe_only(3));
     script.arg(harness::millrace_command().get_program()).arg(cluster.directory());
     for node in 0..3 {
         let addresses = [cluster.addresses()[node], cluster.peer(node), cluster.admin(node)];

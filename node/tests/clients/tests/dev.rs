@@ -69,7 +69,7 @@ fn topics_reach_an_inbox_and_may_leave_out_signatures() {
     let (dev, said) = Dev::start(directory.path(), ports.address(0).port(), &flags);
     let endpoint = format!("http://{}", ports.address(0));
     assert!(said.contains("/_millrace/inbox"), "{said}");
-    run(venv::script("sns_dev.py").arg(endpoint)).unwrap();
+    run(venv::script("sns/dev.py").arg(endpoint)).unwrap();
     dev.stop();
 }
 
@@ -78,7 +78,7 @@ fn boto3_accepts_its_certificate() {
     let ports = Ports::reserve().unwrap();
     let directory = tempfile::tempdir().unwrap();
     let (dev, _) = Dev::start(directory.path(), ports.address(0).port(), &[]);
-    let mut secure = venv::script("https.py");
+    let mut secure = venv::script("security/https.py");
     secure.arg(ports.address(0).to_string());
     run(secure.arg(directory.path().join("millrace-dev/tls.crt"))).unwrap();
     dev.stop();
@@ -90,6 +90,7 @@ fn the_compose_files_pass_a_localstack_users_drill() {
     let mut isolated = Command::new("unshare");
     isolated.args(["--map-root-user", "--net", "--mount"]);
     isolated.arg(venv::programs().join("python"));
-    isolated.args(["-B", "tests/clients/python/dev_compose.py"]);
+    isolated.args(["-B", "tests/clients/python/deployment/dev_compose.py"]);
+    isolated.env("PYTHONPATH", venv::import_root());
     run(isolated.arg(harness::millrace_command().get_program())).unwrap();
 }

@@ -18,8 +18,8 @@ fn the_pages_and_the_declarative_file_work_on_dev() {
     let directory = tempfile::tempdir().unwrap();
     let (dev, _) = Dev::start(directory.path(), ports.address(0).port(), &["--ephemeral"]);
     let endpoint = format!("http://{}", ports.address(0));
-    pass("documents.py", &endpoint);
-    pass("resources.py", &endpoint);
+    pass("deployment/documents.py", &endpoint);
+    pass("cli/resources.py", &endpoint);
     dev.stop();
 }
 
@@ -27,5 +27,5 @@ fn the_pages_and_the_declarative_file_work_on_dev() {
 fn the_samples_make_a_cluster_that_a_backup_restores() {
     Load::Busy.reserve();
     let ports = Ports::reserve().unwrap();
-    pass("installation.py", &ports.address(0).port().to_string());
+    pass("deployment/installation.py", &ports.address(0).port().to_string());
 }

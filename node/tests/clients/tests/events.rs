@@ -12,7 +12,7 @@ use crate::tools::{run_script, venv};
 #[test]
 fn writes_raise_their_events_also_while_nodes_are_killed() {
     let [mut checks, mut uploads] =
-        ["events_conformance.py", "uploads_under_kills.py"].map(venv::script);
+        ["s3/event_conformance.py", "s3/uploads_under_kills.py"].map(venv::script);
     Load::Busy.reserve();
     let store = Seaweed::start();
     let mut cluster = Cluster::start_enforcing(3, &store.flags());

@@ -19,7 +19,7 @@ fn buffers_lose_and_repeat_no_record() {
 
 /// `FIREHOSE_RECORDS=1000000 FIREHOSE_KILLS=10` makes it the full run.
 fn each_record_is_in_one_object_while_servers_are_killed(store: &mut Seaweed) {
-    let mut script = venv::script("firehose_failover.py");
+    let mut script = venv::script("firehose/failover.py");
     // A parked buffer would have no leader to kill.
     let flags = [
         "--park-after-seconds",
@@ -53,7 +53,7 @@ fn records_wait_for_their_bucket_role_and_key_until_they_expire(store: &Seaweed)
     let retention = ["--firehose-retention-seconds", "1"];
     for (part, flags) in [("waiting", &growth[..]), ("expiry", &retention)] {
         let cluster = Cluster::start_enforcing(1, &[&store.flags()[..], flags].concat());
-        let mut script = venv::script("firehose_buffers.py");
+        let mut script = venv::script("firehose/buffers.py");
         root::sign_in(&mut script);
         script.arg(part).arg(cluster.admin(0).to_string()).arg(cluster.directory());
         run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));

@@ -4,7 +4,7 @@ use crate::tools::{pass_enforcing, venv};
 
 #[test]
 fn boto3_and_the_command() {
-    let mut script = venv::script("firehose_control.py");
+    let mut script = venv::script("firehose/control.py");
     script.env("MILLRACE_BINARY", env!("CARGO_BIN_EXE_millrace"));
     let flags = [
         "--quota-delivery-streams=3",

@@ -10,7 +10,7 @@ use crate::tools::{run_script, venv};
 #[test]
 fn options_have_their_effects() {
     Load::Busy.reserve();
-    let mut script = venv::script("firehose_options.py");
+    let mut script = venv::script("firehose/options.py");
     let (store, ports) = (Seaweed::start(), Ports::reserve().unwrap());
     let functions = format!("http://{}", ports.address(0));
     let flags = ["--private-endpoints", "--lambda-endpoint", &functions];

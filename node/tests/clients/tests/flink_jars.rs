@@ -23,5 +23,5 @@ pub(crate) fn pass_with_tls(mut script: Command, flags: &[&str]) {
 #[test]
 fn a_jar_finds_millrace_instead_of_aws() {
     flink::install("FLINK-2_3");
-    pass_with_tls(script("flink_jars.py"), &[]);
+    pass_with_tls(script("analytics/flink_jars.py"), &[]);
 }

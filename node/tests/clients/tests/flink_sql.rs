@@ -17,5 +17,5 @@ pub(crate) fn pass_on_nodes(nodes: usize, name: &str, flags: &[&str]) {
 
 #[test]
 fn windows_equal_a_batch_under_faults() {
-    pass_on_nodes(3, "flink_windows.py", &[]);
+    pass_on_nodes(3, "analytics/flink_windows.py", &[]);
 }

@@ -8,7 +8,7 @@ use crate::tools::venv;
 fn passes(scenario: &str, load: Load) {
     load.reserve();
     let ports = Ports::reserve().unwrap();
-    let mut script = venv::script("floods.py");
+    let mut script = venv::script("security/floods.py");
     script.arg(millrace_command().get_program()).arg(ports.address(0).port().to_string());
     run(script.arg(scenario)).unwrap_or_else(|failure| panic!("{failure}"));
 }

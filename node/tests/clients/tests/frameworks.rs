@@ -11,8 +11,8 @@ fn clients() {
     let mut php = Command::new("php");
     php.arg("tests/clients/php/async_aws.php");
     let clients = [
-        venv::script("boto2.py"),
-        venv::script("dramatiq_actors.py"),
+        venv::script("sqs/boto2.py"),
+        venv::script("sqs/dramatiq_actors.py"),
         venv::ansible(),
         npm::script("consumer.js"),
         compiled::java("Jms"),

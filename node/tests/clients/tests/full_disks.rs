@@ -192,16 +192,16 @@ fn passes_on_small_disks(script: &str, flags: &[&str]) {
 
 #[test]
 fn each_service_is_throttled_by_full_disks_and_can_be_emptied() {
-    passes_on_small_disks("disks_filled_by_services.py", &[]);
+    passes_on_small_disks("storage/disks_filled_by_services.py", &[]);
 }
 
 #[test]
 fn a_majority_with_room_goes_on_and_the_largest_queue_is_throttled_first() {
-    passes_on_small_disks("disks_filled_by_others.py", &[]);
+    passes_on_small_disks("storage/disks_filled_by_others.py", &[]);
 }
 
 #[test]
 fn cameras_are_throttled_at_their_share_and_queues_are_not() {
     let flags = ["--video-disk-bytes=4194304", "--disk-low-percent=70", "--park-after-seconds=2"];
-    passes_on_small_disks("disks_filled_by_cameras.py", &flags);
+    passes_on_small_disks("storage/disks_filled_by_cameras.py", &flags);
 }

@@ -8,7 +8,7 @@ use harness::{Authority, Cluster, Load, TlsProxy, run};
 use crate::tools::{compiled, npm, venv};
 
 fn boto3(node: SocketAddr) -> Command {
-    let mut script = venv::script("https.py");
+    let mut script = venv::script("security/https.py");
     script.arg(node.to_string());
     script
 }
@@ -43,7 +43,7 @@ async fn behind_a_tls_proxy() {
     let trusted = format!("curl.cainfo={}", proxy.authority().display());
     php.args(["-d", &trusted, "tests/clients/php/async_aws.php"]);
     let clients = [
-        proxy.told_to(venv::script("queue_urls.py")),
+        proxy.told_to(venv::script("sqs/queue_urls.py")),
         proxy.told_to(npm::script("queue_urls.js")),
         proxy.told_to(java("SdkV1")),
         proxy.told_to(java("SdkV2")),

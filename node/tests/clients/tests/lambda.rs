@@ -23,17 +23,17 @@ fn pass_on_one_node(name: &str) {
 #[test]
 fn processes_keep_their_limits() {
     Load::Busy.reserve();
-    pass_on_one_node("function_processes.py");
+    pass_on_one_node("lambda_/processes.py");
 }
 
 #[test]
 fn runners_start_stop_and_die() {
-    pass_on_one_node("function_runners.py");
+    pass_on_one_node("lambda_/runners.py");
 }
 
 #[test]
 fn functions_share_runners_fairly() {
-    let mut script = script("function_fairness.py");
+    let mut script = script("lambda_/fairness.py");
     root::sign_in(&mut script);
     let cluster = Cluster::start_enforcing(3, &[]);
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
@@ -42,7 +42,7 @@ fn functions_share_runners_fairly() {
 #[test]
 fn sandboxes_keep_functions_apart() {
     Load::Busy.reserve();
-    let (mut script, ports) = (script("function_sandbox.py"), Ports::reserve().unwrap());
+    let (mut script, ports) = (script("lambda_/sandbox.py"), Ports::reserve().unwrap());
     root::sign_in(&mut script);
     script.env("DEV_PORT", ports.address(0).port().to_string());
     let cluster = Cluster::start_enforcing(3, &[]);
@@ -53,5 +53,5 @@ fn sandboxes_keep_functions_apart() {
 fn dev_runs_functions_but_not_for_web_pages() {
     Load::Heavy.reserve();
     let ports = Ports::reserve().unwrap();
-    run(script("function_dev.py").arg(ports.address(0).port().to_string())).unwrap();
+    run(script("lambda_/dev.py").arg(ports.address(0).port().to_string())).unwrap();
 }

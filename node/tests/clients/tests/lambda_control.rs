@@ -11,13 +11,13 @@ fn boto3_and_the_command() {
     Load::Busy.reserve();
     let store = Seaweed::start();
     let quotas = ["--quota-functions=3", "--quota-function-code-bytes=4000000"];
-    pass_enforcing(&[&store.flags()[..], &quotas].concat(), [script("function_control.py")]);
+    pass_enforcing(&[&store.flags()[..], &quotas].concat(), [script("lambda_/control.py")]);
 }
 
 #[test]
 fn layers_and_downloads() {
     // With so little memory, two dozen slow readers reach their account's limit.
-    pass_enforcing(&["--memory-limit-bytes=268435456"], [script("function_layers.py")]);
+    pass_enforcing(&["--memory-limit-bytes=268435456"], [script("lambda_/layers.py")]);
 }
 
 #[test]
@@ -28,7 +28,7 @@ fn code_survives_kills_without_an_object_store() {
 pub(crate) fn store_and_restart_before(last_step: &str) {
     Load::Busy.reserve();
     let run = |step: &str, cluster: &Cluster| {
-        let mut script = script("function_code.py");
+        let mut script = script("lambda_/stored_code.py");
         root::sign_in(script.arg(step));
         run_script(script, cluster).unwrap_or_else(|failure| panic!("{failure}"));
     };

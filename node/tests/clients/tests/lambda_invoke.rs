@@ -10,7 +10,7 @@ use crate::tools::venv;
 #[test]
 fn invocations_reach_runners_and_urls_through_any_node() {
     Load::Heavy.reserve();
-    let mut script = venv::script("lambda_invoke.py");
+    let mut script = venv::script("lambda_/invoke.py");
     root::sign_in(&mut script);
     // This cluster never starts. It reserves an address for the script's URL.
     let reserved = Cluster::describe_only(1);

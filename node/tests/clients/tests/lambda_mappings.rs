@@ -4,5 +4,5 @@ use crate::tools::{pass_enforcing, venv};
 
 #[test]
 fn boto3() {
-    pass_enforcing(&["--quota-event-source-mappings=4"], [venv::script("lambda_mappings.py")]);
+    pass_enforcing(&["--quota-event-source-mappings=4"], [venv::script("lambda_/mappings.py")]);
 }

@@ -18,7 +18,7 @@ fn pollers_let_queues_park_and_keep_limits_of_size_and_age() {
 /// One node, because the checks count invocations, and a change of leader may repeat some.
 fn pass_checks(flags: &[&str], choice: &str) {
     Load::Busy.reserve();
-    let mut checks = script("lambda_queues.py");
+    let mut checks = script("lambda_/queues.py");
     root::sign_in(&mut checks);
     let cluster = Cluster::start_enforcing(1, flags);
     checks.args([choice, "apart"]).env("ADMIN", cluster.admin(0).to_string());
@@ -29,7 +29,7 @@ fn pass_checks(flags: &[&str], choice: &str) {
 #[test]
 fn mappings_lose_nothing_and_keep_order_under_kills() {
     Load::Heavy.reserve();
-    let mut script = script("lambda_failover.py");
+    let mut script = script("lambda_/failover.py");
     root::sign_in(&mut script);
     let mut cluster =
         Cluster::start_enforcing(3, &[&FAILOVER[..], &["--unlimited-shards"]].concat());

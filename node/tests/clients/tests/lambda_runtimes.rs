@@ -17,7 +17,7 @@ fn each_runtime_consumes_a_queue_and_writes_to_a_bucket() {
     let directory = tempfile::tempdir().unwrap();
     let authority = Authority::new(&directory.path().join("made"), "orders");
     let certificate = authority.api("localhost");
-    let mut checks = script("function_runtimes.py");
+    let mut checks = script("lambda_/runtimes.py");
     checks
         .env("MILLRACE_RUNTIMES_HOME", Path::new(env!("CARGO_TARGET_TMPDIR")).join("runtimes"))
         .env("RUNNER_CA", authority.directory().join("ca.crt"))

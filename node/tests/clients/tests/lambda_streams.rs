@@ -10,7 +10,7 @@ use crate::tools::seaweed::Seaweed;
 #[test]
 fn options_have_their_effects() {
     Load::Busy.reserve();
-    let (mut script, store) = (crate::lambda::script("lambda_streams.py"), Seaweed::start());
+    let (mut script, store) = (crate::lambda::script("lambda_/streams.py"), Seaweed::start());
     let flags = [&store.flags()[..], &["--service-metrics=true"]].concat();
     let cluster = Cluster::start_enforcing(1, &flags);
     root::sign_in(&mut script);

@@ -13,7 +13,7 @@ use crate::tools::seaweed::Seaweed;
 #[test]
 fn jobs_finish_once_through_restarts_of_all_nodes_and_runners() {
     Load::Busy.reserve();
-    let mut script = script("lambda_survival.py");
+    let mut script = script("lambda_/survival.py");
     root::sign_in(&mut script);
     let mut cluster = Cluster::start_enforcing(3, &FAILOVER);
     script.arg(std::env::var("LAMBDA_JOB_SECONDS").as_deref().unwrap_or("0"));
@@ -39,7 +39,7 @@ fn jobs_finish_once_through_restarts_of_all_nodes_and_runners() {
 fn what_keeps_ending_its_runner_is_given_up() {
     Load::Light.reserve();
     let store = Seaweed::start();
-    let mut script = script("lambda_poison.py");
+    let mut script = script("lambda_/poison.py");
     root::sign_in(&mut script);
     let cluster = Cluster::start_enforcing(1, &store.flags());
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
@@ -48,7 +48,7 @@ fn what_keeps_ending_its_runner_is_given_up() {
 #[test]
 fn a_destination_that_is_away_holds_back_only_its_function() {
     Load::Light.reserve();
-    let mut script = script("lambda_results.py");
+    let mut script = script("lambda_/results.py");
     root::sign_in(&mut script);
     let mut store = Seaweed::start();
     let cluster = Cluster::start_enforcing(1, &store.flags());

@@ -11,7 +11,7 @@ fn other_services_invoke_functions() {
     Load::Busy.reserve();
     let store = Seaweed::start();
     let url = ["--lambda-endpoint=shared=http://127.0.0.1:1"];
-    pass_enforcing(&[&store.flags()[..], &url].concat(), [script("lambda_triggers.py")]);
+    pass_enforcing(&[&store.flags()[..], &url].concat(), [script("lambda_/triggers.py")]);
 }
 
 #[test]
@@ -22,7 +22,7 @@ fn operators_see_what_functions_did() {
     let cluster = Cluster::start_enforcing(3, &[&store.flags()[..], &flags].concat());
     let pids = [0, 1, 2].map(|node| cluster.pid(node).to_string()).join(" ");
     for choice in ["--only", "--but"] {
-        let mut checks = script("function_visibility.py");
+        let mut checks = script("lambda_/visibility.py");
         root::sign_in(&mut checks);
         checks.args([choice, "alone"]).env("NODE_PIDS", &pids);
         run_script(checks, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
@@ -31,7 +31,7 @@ fn operators_see_what_functions_did() {
 
 #[test]
 fn log_groups_keep_events() {
-    pass_on_one_node("log_groups.py", &["--quota-log-groups=3", "--logs-retention-seconds=2"]);
+    pass_on_one_node("logs/groups.py", &["--quota-log-groups=3", "--logs-retention-seconds=2"]);
 }
 
 #[test]
@@ -42,7 +42,7 @@ fn services_write_logs_and_embedded_metrics() {
         "--logs-group-bytes-max=4000000",
         "--service-metrics=true",
     ];
-    pass_on_one_node("log_sources.py", &flags);
+    pass_on_one_node("logs/sources.py", &flags);
 }
 
 /// With more nodes a coordinator could move. A call could then run and print twice.

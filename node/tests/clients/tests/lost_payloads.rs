@@ -8,7 +8,7 @@ use crate::tools::venv;
 fn every_reader_goes_on_behind_an_accepted_loss() {
     Load::Busy.reserve();
     let ports = Ports::reserve().unwrap();
-    let mut script = venv::script("lost_payloads.py");
+    let mut script = venv::script("storage/lost_payloads.py");
     script.arg(millrace_command().get_program()).arg(ports.address(0).port().to_string());
     run(&mut script).unwrap_or_else(|failure| panic!("{failure}"));
 }

@@ -14,7 +14,7 @@ fn hostile_requests_take_bounded_memory() {
     cluster.set_environment(&[("MIMALLOC_PURGE_DELAY", "0")]);
     cluster.terminate(0);
     cluster.restart(&[0]);
-    let mut script = venv::script("hostile_requests.py");
+    let mut script = venv::script("security/hostile_requests.py");
     script.env("NODE_PID", cluster.pid(0).to_string());
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 }

@@ -6,7 +6,7 @@ use crate::tools::venv;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn prometheus_can_read_the_metrics() {
-    let mut parser = venv::script("metrics_format.py");
+    let mut parser = venv::script("deployment/metrics_format.py");
     let cluster = Cluster::start(3);
     // Some series exist only after a message, an error and a long poll.
     let sqs = client(&cluster.endpoint(0));

@@ -8,7 +8,7 @@ use crate::tools::venv;
 fn viewers_and_strangers_obtain_no_secret() {
     Load::Busy.reserve();
     let ports = Ports::reserve().unwrap();
-    let mut script = venv::script("operator_roles.py");
+    let mut script = venv::script("access/operator_roles.py");
     script.arg(millrace_command().get_program()).arg(ports.address(0).port().to_string());
     run(&mut script).unwrap_or_else(|failure| panic!("{failure}"));
 }

@@ -8,7 +8,7 @@ use crate::tools::{run_script, venv};
 #[test]
 fn the_map_shows_all_kinds_and_wakes_nothing() {
     Load::Busy.reserve();
-    let (whole, store) = (venv::script("overview.py"), Seaweed::start());
+    let (whole, store) = (venv::script("admin/overview.py"), Seaweed::start());
     let flags = [
         "--service-metrics=true",
         "--private-endpoints",
@@ -29,5 +29,5 @@ fn the_map_shows_all_kinds_and_wakes_nothing() {
     run(whole, &cluster, "whole");
     cluster.kill(1);
     cluster.kill(2);
-    run(venv::script("overview.py"), &cluster, "alone");
+    run(venv::script("admin/overview.py"), &cluster, "alone");
 }

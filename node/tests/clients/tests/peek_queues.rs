@@ -8,7 +8,7 @@ use crate::tools::{run_script, venv};
 
 #[test]
 fn queues_are_read_and_diagnosed_without_a_change() {
-    let scripts = [(); 3].map(|()| venv::script("peek_queues.py"));
+    let scripts = [(); 3].map(|()| venv::script("admin/peek_queues.py"));
     let phases = ["--but=apart", "--only=apart_kill", "--only=apart_restarted"];
     Load::Busy.reserve();
     let flags = ["--partitions", "3", "--park-after-seconds", "1", FAILOVER[0], FAILOVER[1]];

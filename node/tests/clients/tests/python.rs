@@ -7,33 +7,33 @@ use crate::tools::{pass, pass_enforcing, pass_with, venv};
 
 #[test]
 fn boto3() {
-    pass([venv::script("boto3_conformance.py")]);
+    pass([venv::script("sqs/conformance.py")]);
 }
 
 /// But for the checks of how tenants of one queue wait for each other: each partition is fair by
 /// itself.
 #[test]
 fn boto3_on_several_partitions() {
-    let mut script = venv::script("boto3_conformance.py");
+    let mut script = venv::script("sqs/conformance.py");
     script.args(["--but", "a_tenant_with"]);
     pass_with(&["--partitions", "3"], [script]);
 }
 
 #[test]
 fn query_protocol() {
-    pass([venv::script("query_conformance.py")]);
+    pass([venv::script("sqs/query_conformance.py")]);
 }
 
 #[test]
 fn errors() {
     // So few that a script can have one rejected.
-    pass_with(&["--max-polls", "2"], [venv::script("errors_conformance.py")]);
+    pass_with(&["--max-polls", "2"], [venv::script("sqs/errors_conformance.py")]);
 }
 
 /// What was recorded on AWS, in both protocols.
 #[test]
 fn recorded() {
-    pass([venv::script("recorded_conformance.py")]);
+    pass([venv::script("sqs/recorded_conformance.py")]);
 }
 
 /// The script plays the identity provider, and fills its files.
@@ -46,7 +46,7 @@ fn sts() {
         std::fs::write(&path, "").unwrap();
         path.display().to_string()
     });
-    let mut script = venv::script("sts_conformance.py");
+    let mut script = venv::script("sts/conformance.py");
     script.env("OIDC_ISSUER", &issuer).env("OIDC_DIRECTORY", directory.path());
     pass_enforcing(
         &["--oidc-issuer", &issuer, "--oidc-ca-file", &ca, "--oidc-token-file", &token],
@@ -57,7 +57,7 @@ fn sts() {
 /// Topics that fan out to queues.
 #[test]
 fn sns() {
-    pass([venv::script("sns_conformance.py")]);
+    pass([venv::script("sns/conformance.py")]);
 }
 
 /// Subscribers that are no queues, and errors, which some of them have for themselves. The scripts
@@ -67,7 +67,7 @@ fn sns_gateways() {
     let ports = Ports::reserve().unwrap();
     let [http, apns, smtp] = [0, 1, 2].map(|n| ports.address(n).port().to_string());
     let url = |port: &str| format!("http://127.0.0.1:{port}");
-    let scripts = ["sns_gateways.py", "sns_errors_conformance.py"].map(|name| {
+    let scripts = ["sns/gateways.py", "sns/errors_conformance.py"].map(|name| {
         let mut script = venv::script(name);
         script.env("HTTP_PORT", &http).env("APNS_PORT", &apns).env("SMTP_PORT", &smtp);
         script
@@ -90,7 +90,7 @@ fn sns_gateways() {
 /// runs cannot overlap, because they change the same account's settings.
 #[test]
 fn kinesis() {
-    let [json, mut cbor] = ["kinesis_conformance.py"; 2].map(venv::script);
+    let [json, mut cbor] = ["kinesis/conformance.py"; 2].map(venv::script);
     cbor.env("KINESIS_IN_CBOR", "1");
     pass([json, cbor]);
 }
@@ -102,7 +102,7 @@ fn iam() {
     let directory = tempfile::tempdir().unwrap();
     let keys = directory.path().join("root");
     std::fs::write(&keys, format!("{ACCESS_KEY_ID}:{SECRET}\n")).unwrap();
-    let mut script = venv::script("iam_conformance.py");
+    let mut script = venv::script("iam/conformance.py");
     script.env("ROOT_FILE", &keys);
     pass_enforcing(&["--root-credentials-file", keys.to_str().unwrap()], [script]);
 }
@@ -110,13 +110,13 @@ fn iam() {
 /// Leases and locks, as the Kinesis Client Library keeps them.
 #[test]
 fn dynamodb() {
-    pass([venv::script("dynamodb_conformance.py")]);
+    pass([venv::script("dynamodb/conformance.py")]);
 }
 
 /// Keys, key policies and grants, and the AWS Encryption SDK.
 #[test]
 fn kms() {
-    pass_enforcing(&[], [venv::script("kms_conformance.py")]);
+    pass_enforcing(&[], [venv::script("kms/conformance.py")]);
 }
 
 /// Quotas of accounts, and bounds on records.
@@ -136,15 +136,15 @@ fn quotas() {
         "--quota-keys=2",
         "--quota-key-aliases=2",
     ];
-    pass_with(&flags, [venv::script("quotas.py")]);
+    pass_with(&flags, [venv::script("all_services/quotas.py")]);
 }
 
 #[test]
 fn aws_cli() {
-    pass(["cli_smoke.py", "cli_topics.py"].map(venv::script));
+    pass(["sqs/command_line.py", "sns/command_line.py"].map(venv::script));
 }
 
 #[test]
 fn celery() {
-    pass([venv::script("celery_round_trip.py")]);
+    pass([venv::script("sqs/celery_round_trip.py")]);
 }

@@ -10,7 +10,7 @@ use crate::tools::venv;
 #[test]
 fn selected_messages_move_once_even_if_their_leader_dies() {
     Load::Busy.reserve();
-    let mut script = venv::script("redrive.py");
+    let mut script = venv::script("admin/redrive.py");
     let flags = [
         "--partitions=2",
         "--fifo-partitions=2",

@@ -10,7 +10,7 @@ const DOMAIN: [&str; 2] = ["--s3-domain", "objects.test"];
 #[test]
 fn on_seaweedfs() {
     Load::Busy.reserve();
-    let (store, mut script) = (Seaweed::start(), venv::script("s3_conformance.py"));
+    let (store, mut script) = (Seaweed::start(), venv::script("s3/conformance.py"));
     script.envs(store.variables());
     pass_enforcing(&[&store.flags()[..], &DOMAIN].concat(), [script]);
 }
@@ -23,7 +23,7 @@ fn on_the_directory_of_dev() {
     std::fs::write(directory.path().join("root"), keys).unwrap();
     let flags = [["--auth", "enforce"], ["--root-credentials-file", "root"], DOMAIN];
     let (dev, _) = Dev::start(directory.path(), ports.address(0).port(), flags.as_flattened());
-    let mut script = venv::script("s3_conformance.py");
+    let mut script = venv::script("s3/conformance.py");
     root::sign_in(&mut script)
         .env("CERTIFICATE", directory.path().join("millrace-dev/tls.crt"))
         .args([0, 10].map(|port| format!("http://{}", ports.address(port))));
@@ -40,7 +40,7 @@ fn on_a_store_that_misbehaves() {
         1,
         &["--s3-endpoint", &endpoint, "--s3-credentials-file", file, "--quota-buckets=1"],
     );
-    let mut script = venv::script("s3_faults.py");
+    let mut script = venv::script("s3/faults.py");
     script.env("STORE_PORT", ports.address(0).port().to_string());
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 }
@@ -49,7 +49,7 @@ fn on_a_store_that_misbehaves() {
 fn behind_a_faulty_network_and_with_a_killed_node() {
     Load::Busy.reserve();
     let (store, ports) = (Seaweed::start(), Ports::reserve().unwrap());
-    let mut script = venv::script("store_faults.py");
+    let mut script = venv::script("s3/store_faults.py");
     script.envs(store.variables()).arg(millrace_command().get_program());
     script.arg(ports.address(0).port().to_string());
     run(&mut script).unwrap_or_else(|failure| panic!("{failure}"));

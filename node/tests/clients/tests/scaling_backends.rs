@@ -6,7 +6,7 @@ use crate::tools::{run_script, venv};
 
 #[test]
 fn back_ends_follow_their_groups() {
-    let (mut script, ports) = (venv::script("scaling_backends.py"), Ports::reserve().unwrap());
+    let (mut script, ports) = (venv::script("autoscaling/backends.py"), Ports::reserve().unwrap());
     let address = ports.address(0);
     let hook = |name| format!("{name}=webhook:http://user:secret@{address}/{name}");
     let processes =

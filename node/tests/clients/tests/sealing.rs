@@ -7,7 +7,7 @@ use crate::tools::{run_script, venv};
 /// The nodes have no master key, so the script can search their files for bodies.
 #[test]
 fn bodies_are_sealed_under_kms_keys() {
-    let mut script = venv::script("sealing_conformance.py");
+    let mut script = venv::script("kms/sealing_conformance.py");
     Load::Busy.reserve();
     let ports = Ports::reserve().unwrap();
     let flags = ["--private-endpoints", "--checkpoint-bytes", "65536"];

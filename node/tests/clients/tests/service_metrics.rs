@@ -9,7 +9,7 @@ use crate::tools::{run_script, venv};
 #[test]
 fn services_publish_the_metrics_of_aws() {
     Load::Busy.reserve();
-    let (script, store) = (venv::script("service_metrics.py"), Seaweed::start());
+    let (script, store) = (venv::script("cloudwatch/service_metrics.py"), Seaweed::start());
     let flags = ["--service-metrics=true", "--private-endpoints", "--park-after-seconds=3600"];
     let cluster = Cluster::start_with(1, &[&store.flags()[..], &flags].concat());
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
@@ -29,7 +29,7 @@ fn parked_queues_report_their_backlog_after_their_reporter_is_killed() {
     ];
     let mut cluster = Cluster::start_with(3, &flags);
     let run = |cluster: &Cluster, part, node| {
-        let mut script = venv::script("parked_gauges.py");
+        let mut script = venv::script("cloudwatch/parked_gauges.py");
         script.arg(part).arg(cluster.admin(node).to_string()).arg(cluster.endpoint(node));
         run_script(script, cluster).unwrap_or_else(|failure| panic!("{failure}"));
     };

@@ -6,7 +6,7 @@ use crate::tools::{pass_with_kills, venv};
 
 #[test]
 fn events_of_applications_reach_their_topics_once() {
-    let mut script = venv::script("sns_events.py");
+    let mut script = venv::script("sns/events.py");
     let mut cluster = Cluster::start_enforcing(3, &FAILOVER);
     root::sign_in(&mut script).args(cluster.endpoints());
     pass_with_kills(script, &mut cluster);

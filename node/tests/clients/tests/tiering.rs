@@ -10,13 +10,13 @@ use crate::tools::venv;
 
 #[test]
 fn more_than_the_disks_hold_is_replayed_in_order() {
-    let cluster = pass("tiering.py");
+    let cluster = pass("storage/tiering.py");
     assert!((0..3).any(|node| cluster.log(node).contains("this node has no --tier-url")));
 }
 
 #[test]
 fn every_trouble_of_the_tier_is_shown_and_has_a_way_out() {
-    pass("tier_troubles.py");
+    pass("storage/tier_troubles.py");
 }
 
 /// The script decides when servers start and die.

@@ -9,7 +9,7 @@ use crate::tools::{compiled, venv};
 
 #[test]
 fn persisted_fragments_are_read_once_after_kills() {
-    let (checks, mut java) = (venv::script("video_capture.py"), compiled::video("Failover"));
+    let (checks, mut java) = (venv::script("video/capture.py"), compiled::video("Failover"));
     Load::Busy.reserve();
     let mut cluster = Cluster::start_enforcing(3, &FAILOVER);
     serve(checks, &mut cluster);

@@ -7,7 +7,7 @@ use crate::tools::{conda_program, pass_with_kills, venv};
 #[test]
 fn files_pipes_and_cameras_are_recorded_through_failures() {
     Load::Busy.reserve();
-    let mut script = venv::script("video_commands.py");
+    let mut script = venv::script("video/commands.py");
     script.env("MEDIAMTX", conda_program("mediamtx", "1.17.1", "mediamtx"));
     let mut cluster =
         Cluster::start_enforcing(3, &[&FAILOVER[..], &["--park-after-seconds=1"]].concat());

@@ -18,7 +18,7 @@ fn streams_are_managed_and_notify_once() {
     cluster.restart(&[0, 1, 2]);
     for (step, offset_ms) in [("now", 0), ("later", TWO_HOURS_MS)] {
         (0..3).for_each(|i| cluster.shift_clock(i, offset_ms));
-        let mut script = venv::script("video_control.py");
+        let mut script = venv::script("video/control.py");
         root::sign_in(script.arg(step).args(cluster.endpoints()));
         pass_with_kills(script, &mut cluster);
     }

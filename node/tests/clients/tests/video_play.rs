@@ -7,7 +7,7 @@ use crate::video_capture::serve;
 
 #[test]
 fn ffmpeg_and_chromium_play_through_a_failover() {
-    let [checks, mut players] = ["video_play.py", "video_players.py"].map(venv::script);
+    let [checks, mut players] = ["video/play.py", "video/players.py"].map(venv::script);
     let browser = npm::script("players.js");
     players.arg(browser.get_program()).args(browser.get_args());
     players.envs(browser.get_envs().filter_map(|(name, value)| Some((name, value?))));

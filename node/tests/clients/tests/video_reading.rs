@@ -8,7 +8,7 @@ use crate::tools::{pass_with_kills, venv};
 fn fragments_and_images_are_read_through_failovers() {
     Load::Busy.reserve();
     let mut cluster = Cluster::start_enforcing(3, &["--ffmpeg=ffmpeg"]);
-    let mut script = venv::script("video_reading.py");
+    let mut script = venv::script("video/reading.py");
     root::sign_in(script.args(cluster.endpoints()));
     pass_with_kills(script, &mut cluster);
 }

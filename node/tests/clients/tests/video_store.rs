@@ -6,7 +6,7 @@ use crate::tools::{pass_with_kills, venv};
 
 #[test]
 fn fragments_are_stored_once_and_in_order() {
-    let mut script = venv::script("video_store.py");
+    let mut script = venv::script("video/store.py");
     Load::Busy.reserve();
     let mut cluster =
         Cluster::start_enforcing(3, &[&FAILOVER[..], &["--park-after-seconds=1"]].concat());

@@ -6,7 +6,7 @@ use crate::tools::{npm, pass_enforcing, venv};
 
 #[test]
 fn dev_rejects_foreign_pages_and_its_own_requests() {
-    let scripts = [venv::script("web_pages.py"), venv::script("own_ports.py")];
+    let scripts = [venv::script("security/web_pages.py"), venv::script("security/own_ports.py")];
     let browser = npm::script("foreign_page.js");
     Load::Busy.reserve();
     let ports = Ports::reserve().unwrap();
@@ -24,7 +24,7 @@ fn dev_rejects_foreign_pages_and_its_own_requests() {
 
 #[test]
 fn servers_reject_their_own_requests() {
-    let mut script = venv::script("own_ports.py");
+    let mut script = venv::script("security/own_ports.py");
     // These nodes have no object store, which Firehose needs.
     script.arg("--but=firehose");
     pass_enforcing(&["--private-endpoints"], [script]);

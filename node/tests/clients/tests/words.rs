@@ -28,7 +28,7 @@ const LINES: &str = "MILLRACE_TEST_LINES";
 async fn survive(queue: &str, lines: usize) {
     Load::Busy.reserve();
     let lines = std::env::var(LINES).unwrap_or_else(|_| lines.to_string());
-    let mut command = venv::script("words.py");
+    let mut command = venv::script("sqs/words.py");
     let mut cluster = Cluster::start_with(3, &FAILOVER);
     let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
     command.args([balancer.endpoint(), "--queue", queue, "--lines", &lines]);

@@ -6,7 +6,7 @@ use harness::{Dev, Load, Ports, raw};
 
 use super::Shell;
 
-const EVERY_KIND: &str = include_str!("../../clients/python/resources.toml");
+const EVERY_KIND: &str = include_str!("../../clients/python/cli/resources.toml");
 const JARS: &str = r#"
 [applications.job]
 RuntimeEnvironment = "FLINK-1_20"

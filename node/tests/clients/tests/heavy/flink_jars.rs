@@ -8,7 +8,7 @@ use crate::tools::seaweed::Seaweed;
 #[test]
 fn a_jar_for_aws_stops_and_resumes() {
     flink::install("FLINK-1_20");
-    let mut script = crate::lambda::script("flink_jars.py");
+    let mut script = crate::lambda::script("analytics/flink_jars.py");
     script.arg("--long").arg(flink::apache_connector());
     Load::Heavy.reserve();
     crate::flink_jars::pass_with_tls(script, &Seaweed::start().flags());

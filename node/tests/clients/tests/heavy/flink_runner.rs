@@ -10,7 +10,7 @@ use crate::tools::{flink, run_script};
 pub(crate) fn scenario(name: &str) -> Command {
     Load::Heavy.reserve();
     flink::install("FLINK-2_3");
-    let mut script = script("flink_runner.py");
+    let mut script = script("analytics/flink_runner.py");
     script.arg(name);
     script
 }

@@ -8,7 +8,7 @@ use crate::tools::{flink, run_script};
 #[test]
 fn rows_are_written_once_and_in_order() {
     flink::install("FLINK-2_3");
-    let mut script = script("flink_sink.py");
+    let mut script = script("analytics/flink_sink.py");
     Load::Heavy.reserve();
     let cluster = Cluster::start_enforcing(1, &[]);
     root::sign_in(&mut script);

@@ -9,7 +9,7 @@ use crate::tools::flink;
 #[test]
 fn the_walkthrough_gets_past_bad_records_and_repeats_no_window() {
     flink::install("FLINK-2_3");
-    let mut script = script("flink_bad_records.py");
+    let mut script = script("analytics/flink_bad_records.py");
     Load::Heavy.reserve();
     let ports = Ports::reserve().unwrap();
     run(script.arg(ports.address(0).port().to_string())).unwrap();
@@ -17,15 +17,15 @@ fn the_walkthrough_gets_past_bad_records_and_repeats_no_window() {
 
 #[test]
 fn the_source_follows_its_options() {
-    pass_on_nodes(1, "flink_source.py", &[]);
+    pass_on_nodes(1, "analytics/flink_source.py", &[]);
 }
 
 #[test]
 fn errors_name_their_place_in_the_script() {
-    pass_on_nodes(1, "flink_source.py", &["--long"]);
+    pass_on_nodes(1, "analytics/flink_source.py", &["--long"]);
 }
 
 #[test]
 fn windows_equal_a_batch_after_an_outage_and_rescaling() {
-    pass_on_nodes(3, "flink_windows.py", &["--long"]);
+    pass_on_nodes(3, "analytics/flink_windows.py", &["--long"]);
 }

@@ -16,7 +16,7 @@ const PROGRESS: usize = 60;
 #[tokio::test(flavor = "multi_thread")]
 async fn readers_get_all_records_while_leaders_die() {
     let mut stage = Stage::new(1).await;
-    let mut traffic = venv::script("kinesis_traffic.py");
+    let mut traffic = venv::script("kinesis/traffic.py");
     root::sign_in(&mut traffic).args([&format!("http://{}", stage.address), STREAM]);
     let mut traffic = Producer::start(traffic, stage.directory());
     let mut application = Application::start(&stage, "subscribes", "fan-out");

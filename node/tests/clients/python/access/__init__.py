@@ -1,0 +1,1 @@
+"""Signatures, policies, the audit log, and what accounts and operators may reach."""

@@ -1,0 +1,1 @@
+"""Millrace's admin calls, and the console's HTTP interface."""

@@ -1,0 +1,1 @@
+"""Tests that cover every service: operations, settings and quotas."""

@@ -1,0 +1,1 @@
+"""Managed Service for Apache Flink, its runner and its connector."""

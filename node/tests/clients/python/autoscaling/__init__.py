@@ -1,0 +1,1 @@
+"""Auto Scaling, and EC2's launch templates."""

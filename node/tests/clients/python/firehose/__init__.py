@@ -1,0 +1,1 @@
+"""Firehose, and the Glue tables that it reads."""

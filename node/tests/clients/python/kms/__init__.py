@@ -1,0 +1,1 @@
+"""KMS, and the queues, topics and streams that it encrypts."""

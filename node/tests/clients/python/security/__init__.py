@@ -1,0 +1,1 @@
+"""Floods, hostile requests, TLS, and the requests of foreign web pages."""

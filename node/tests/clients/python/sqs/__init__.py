@@ -1,0 +1,1 @@
+"""SQS, and the frameworks that use it."""

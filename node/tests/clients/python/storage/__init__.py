@@ -1,0 +1,1 @@
+"""Backups, damaged files, full disks and tiered storage."""

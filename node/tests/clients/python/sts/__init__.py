@@ -1,0 +1,1 @@
+"""STS, and IAM's policy simulator."""
