@@ -20,12 +20,13 @@ from queue import Queue
 
 from support import cluster as runner
 import urllib3
-from support.admin import Admin
 from access.audit_log import content, record
+from support.admin import Admin
 from botocore.auth import SigV4Auth
 from botocore.awsrequest import AWSRequest
 from botocore.credentials import Credentials
 from botocore.exceptions import ClientError
+from access.helpers import denied
 from support.cluster import check, code, equal, one, rejected
 from support.identities import REGION, allow, deny, policy, root, unique
 
@@ -90,10 +91,6 @@ def metric(name):
 
 def unsigned(cluster, **parameters):
     return web.request("GET", f"{cluster.endpoints[0]}/?{urllib.parse.urlencode(parameters)}").status
-
-
-def denied(call, **arguments):
-    rejected(("AccessDenied", "AuthorizationError"), call, status=403, **arguments)
 
 
 def queue(owner, name=None, **attributes):

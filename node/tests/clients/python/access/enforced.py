@@ -9,12 +9,14 @@ import urllib.parse
 import uuid
 
 import botocore
-from access.audit_log import content, eventually, record
+from access.audit_log import content, record
 from botocore.auth import SigV4Auth
 from botocore.awsrequest import AWSRequest
 from botocore.credentials import Credentials
+from access.helpers import denied
 from support.cluster import check, equal, main, one, receive, rejected
 from support.identities import REGION, Caller, allow, deny, policy, root, unique
+from support.wait import until
 
 ENTRIES = [{"Id": "a", "MessageBody": "body"}]
 RAW = {"RawMessageDelivery": "true"}
@@ -32,10 +34,6 @@ def set_policy(owner, url, *statements):
     sqs.set_queue_attributes(QueueUrl=url, Attributes={"Policy": policy(*statements)})
     # Any management call makes the node catch up, so its next send sees a new Deny.
     sqs.list_queues()
-
-
-def denied(call, **arguments):
-    return rejected(("AccessDenied", "AuthorizationError"), call, status=403, **arguments)
 
 
 def fetch(url, method="GET", headers=(), source="127.0.0.1"):
@@ -275,7 +273,7 @@ def the_root_file_can_be_rotated(cluster):
     for keys, status in [(f"{old}{new.key}:{new.secret}\n", 200), (old, 403)]:
         file.with_suffix(".new").write_text(keys)
         file.with_suffix(".new").replace(file)
-        eventually(lambda: all(fetch(url, headers=signature(new, url))[0] == status for url in urls))
+        until(f"status {status} with the new key", lambda: all(fetch(url, headers=signature(new, url))[0] == status for url in urls))
 
 
 @check

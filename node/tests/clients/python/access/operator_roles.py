@@ -15,8 +15,8 @@ import sys
 import tempfile
 
 from support.cluster import equal
-from lambda_.functions import until
 from support.identities import Caller
+from support.wait import until
 
 BINARY, PORT = os.path.abspath(sys.argv[1]), int(sys.argv[2])
 ROOT = ("root", "a-secret-of-twenty-or-more-characters")

@@ -15,10 +15,10 @@ import time
 import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 
+from sqs.idle_figures import PORTS, URL, await_gauge, start, usage
 from support.admin import Admin
 from support.cluster import client, equal
-from lambda_.functions import until
-from sqs.idle_figures import PORTS, URL, await_gauge, start, usage
+from support.wait import until
 
 QUEUES = int(os.environ.get("QUEUES", 1_000))
 SECONDS = int(os.environ.get("SECONDS_MEASURED", 60))

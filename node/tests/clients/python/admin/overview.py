@@ -9,10 +9,11 @@ import sys
 import time
 import urllib.request
 
+from lambda_.functions import Function, Runner
 from support.admin import Admin
 from support.cluster import equal, rejected
-from lambda_.functions import Function, Runner, until
 from support.identities import allow, policy, root
+from support.wait import until
 
 PART, ADMIN, *URLS = sys.argv[1:]
 ACCOUNT = "000000000000"

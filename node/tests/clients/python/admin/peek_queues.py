@@ -11,10 +11,11 @@ import signal
 import sys
 from concurrent.futures import ThreadPoolExecutor
 
+from lambda_.functions import EVALUATE, Function
 from support.admin import Admin
 from support.cluster import check, equal, main, one, receive, rejected
-from lambda_.functions import EVALUATE, Function, until
 from support.identities import REGION, allow, root, unique
+from support.wait import until
 
 owner = root([argument for argument in sys.argv if argument.startswith("http")])
 clients = [owner.client("sqs", node) for node in range(3)]

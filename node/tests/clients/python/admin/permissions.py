@@ -18,8 +18,8 @@ from botocore.credentials import Credentials
 from support.admin import Admin
 from support.cluster import equal
 from support.identities import REGION, Caller, allow, deny, policy, root, unique
-from support.signer import until
 from support.replies import served
+from support.wait import until
 
 DENIED = "AccessDeniedException"
 operator = root(sys.argv[1:])
@@ -35,7 +35,7 @@ def reply(caller, operation, members, headers=None):
         got[:] = caller.raw(operation, members, headers)
         return got[0] != 503
 
-    until(is_available, operation)
+    until(operation, is_available, seconds=30)
     return json.loads(got[2])
 
 
@@ -172,8 +172,8 @@ def events_come_from_all_nodes(_):
         return [(e["Node"], e["Action"]) for e in events if e["Fields"].get("outcome") == "ok"]
 
     expected = [(1, "PeekMessages"), (3, "TagQueue"), (2, "CreateQueue")]
-    until(lambda: calls(**queue) == expected, "the queue's events")
-    until(lambda: (1, "CreateQueue") in calls(), "the other queue's event")
+    until("the queue's events", lambda: calls(**queue) == expected, seconds=30)
+    until("the other queue's event", lambda: (1, "CreateQueue") in calls(), seconds=30)
     equal(len(reply(admin, "ListEvents", queue | {"Limit": 2})["Events"]), 2)
     created = [e for e in reply(admin, "ListEvents", queue)["Events"] if e["Action"] == "CreateQueue"][-1]
     assert created["Text"].startswith(f"The root user called CreateQueue on queue {name} from "), created
@@ -195,16 +195,16 @@ def the_cluster_names_its_problems(_):
         cluster.update(reply(admin, "GetCluster", {}))
         return [problem["Code"] for problem in cluster["Problems"]]
 
-    until(lambda: not problems(), "a healthy cluster")
+    until("a healthy cluster", lambda: not problems(), seconds=30)
     for node in cluster["Nodes"]:
         assert node["Replicas"] and 0 < node["DiskUsedBytes"] < node["DiskTotalBytes"], node
     for caller, status in (operator.account(), 403), (operator, 200):
         stop(3, caller.session(caller.client("sts").get_session_token()), status)
-    until(lambda: problems() == ["NodeUnreachable", "AtRisk"], "groups at risk")
+    until("groups at risk", lambda: problems() == ["NodeUnreachable", "AtRisk"], seconds=30)
     equal([node["State"] for node in cluster["Nodes"]], ["ready", "ready", "unreachable"])
     equal(cluster["Nodes"][2].keys(), {"Id", "Address", "State", "Version", "Certificates"})
     stop(2)
-    until(lambda: problems()[0] == "NoLeader", "a lost majority")
+    until("a lost majority", lambda: problems()[0] == "NoLeader", seconds=30)
     equal({event["Node"] for event in reply(admin, "ListEvents", {})["Events"]}, {1})
     usage = reply(admin, "GetClusterUsage", {})
     equal([bool(node.get("Samples")) for node in usage["Nodes"]], [True, False, False])

@@ -14,10 +14,11 @@ from concurrent.futures import ThreadPoolExecutor
 
 from botocore.exceptions import BotoCoreError
 
+from lambda_.functions import Function
 from support.admin import Admin
 from support.cluster import equal, none, one, receive, receive_exactly, rejected
-from lambda_.functions import Function, until
 from support.identities import REGION, allow, policy, root, unique
+from support.wait import until
 
 owner = root(sys.argv[1:])
 sqs, sns, kms = (owner.client(service) for service in ("sqs", "sns", "kms"))

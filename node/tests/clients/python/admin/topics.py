@@ -15,10 +15,11 @@ from concurrent.futures import ThreadPoolExecutor
 
 from aws_kinesis_agg.aggregator import AggRecord
 
+from lambda_.functions import Function
 from support.admin import Admin
 from support.cluster import check, equal, main, rejected
-from lambda_.functions import Function, until
 from support.identities import REGION, allow, policy, root, unique
+from support.wait import until
 
 
 @functools.cache

@@ -18,14 +18,15 @@ import traceback
 from dataclasses import replace
 from pathlib import Path
 
-from support.cluster import equal
-from support.identities import allow, policy, root
 from all_services.operations import rules, scenes
 from all_services.operations.analytics import Analytics
 from all_services.operations.ec2 import Ec2
-from support.signer import Signer, until
 from all_services.operations.video import Video
+from support.cluster import equal
+from support.identities import allow, policy, root
 from support.replies import API_SOURCES, DIRECTORIES, served
+from support.signer import Signer
+from support.wait import until
 
 HOUR = 3600
 SCENES = scenes.SCENES | {Analytics.service: Analytics, Ec2.service: Ec2, Video.service: Video}
@@ -114,7 +115,7 @@ class Trial:
         reply = self.call(caller, operation)
         assert reply.code == rules.ENDS_IN.get(name), f"{name}, with its permissions: {reply}"
         if not (reply.code or rules.is_read(name) or name in rules.LEAVES_NO_TRACE):
-            until(lambda: self.state() != before, f"a read that shows the effect of {name}")
+            until(f"a read that shows the effect of {name}", lambda: self.state() != before, seconds=30)
 
 
 def try_service(admin, expired, service, operations, only):
@@ -148,7 +149,7 @@ def main():
         return
     expired = Signer(options.endpoints, *json.loads(options.session.read_text()))
     for node in admin.at_each_node():
-        until(lambda: not node.call("sts", "GetCallerIdentity", {}).code, "the node's clock to be right")
+        until("the node's clock to be right", lambda: not node.call("sts", "GetCallerIdentity", {}).code, seconds=30)
     # Counters exist in test builds only. S3 has its own trial, in `s3/checks/access.py`.
     tried = {DIRECTORIES.get(service, service) for service in SCENES}
     equal({path.name for path in API_SOURCES.iterdir()} - {"admin", "counter", "s3"}, tried, "services")

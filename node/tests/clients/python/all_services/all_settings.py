@@ -51,14 +51,14 @@ import sys
 import traceback
 
 from all_services import settings
-from support.cluster import equal
-from support.identities import root
-from support.signer import Signer
-from support.replies import API_SOURCES
 from all_services.settings import page
 from all_services.settings.inputs import Inputs
 from all_services.settings.table import Table
 from all_services.settings.trial import Trial
+from support.cluster import equal
+from support.identities import root
+from support.replies import API_SOURCES
+from support.signer import Signer
 
 
 def services():

@@ -15,7 +15,8 @@ import uuid
 from support import cluster
 from support.cluster import equal, rejected
 from support.identities import REGION, allow, policy, root, unique
-from support.signer import Signer, until
+from support.signer import Signer
+from support.wait import until
 
 SERVICE, A = "kinesisanalyticsv2", {"ApplicationName": "a"}
 CUSTOM, DEFAULT = {"ConfigurationType": "CUSTOM"}, {"ConfigurationType": "DEFAULT"}
@@ -159,7 +160,7 @@ def a_run_gets_the_settings_and_a_copy_of_the_jar(a):
     jobs = lambda: operator.must("kinesisanalytics", "RunnerHeartbeat", **runner, sequence=next(sequence))["assignments"]
     jobs()
     a.api.start_application(**A)
-    until(jobs, "the assignment")
+    until("the assignment", jobs, seconds=30)
     application, run, session = map(jobs()[0].get, ("application", "run", "credentials"))
     names = "runtime properties parallelism slots checkpoint_interval_ms checkpoint_pause_ms log_level"
     equal([run[name] for name in names.split()], ["FLINK-1_20", {"g": {"k": "v"}}, 6, 2, 700, 30, "WARN"])

@@ -16,8 +16,8 @@ import sys
 import tempfile
 import urllib.request
 
-from support.cluster import equal
 from analytics.flink_support import PATIENCE_SECONDS, dev, records, until
+from support.cluster import equal
 from support.identities import REGION
 
 MANUAL = (pathlib.Path(__file__).parents[5] / "deploy/docs/analytics.md").read_text()

@@ -9,12 +9,12 @@ import sys
 import tempfile
 import urllib.request
 
+from analytics.flink_support import Application, Runner, dev, failure, jvms, records, state_in_s3, succeeded, until
+from analytics.kinesis_proxy import UNAVAILABLE, error, start_proxy
+from lambda_.functions import is_running
 from support.admin import Admin
 from support.cluster import equal, rejected
-from analytics.flink_support import Application, Runner, dev, failure, jvms, records, state_in_s3, succeeded, until
-from lambda_.functions import is_running
 from support.identities import root, unique
-from analytics.kinesis_proxy import UNAVAILABLE, error, start_proxy
 
 # With this interval, only the runner starts checkpoints.
 A_WEEK_MS = 7 * 24 * 3600 * 1000

@@ -13,10 +13,10 @@ from collections import Counter
 
 from aws_kinesis_agg.aggregator import RecordAggregator
 
-from support.cluster import equal
 from analytics.flink_support import Application, Runner, failure, new_role, records, succeeded, until
-from support.identities import allow, root
 from analytics.kinesis_proxy import UNAVAILABLE, error, start_proxy
+from support.cluster import equal
+from support.identities import allow, root
 
 LOW, HIGH = "shardId-000000000000", "shardId-000000000001"
 ACTIONS = ["DescribeStreamSummary", "ListShards", "GetShardIterator", "GetRecords", "PutRecords"]

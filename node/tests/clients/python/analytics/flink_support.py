@@ -9,27 +9,22 @@ They need MILLRACE_BINARY, after `millrace flink install`.
 
 import contextlib
 import datetime
+import functools
 import os
 import pathlib
 import subprocess
 import tempfile
-import time
 
 import boto3
 
+from support import wait
 from support.identities import REGION, Caller, allow, policy, unique
 
 PATIENCE_SECONDS = 600
 FAST_START = "-Denv.java.opts.all=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
 
 
-def until(what, probe):
-    """Returns the probe's first true result."""
-    end = time.monotonic() + PATIENCE_SECONDS
-    while not (found := probe()):
-        assert time.monotonic() < end, f"timed out waiting for {what}"
-        time.sleep(0.5)
-    return found
+until = functools.partial(wait.until, seconds=PATIENCE_SECONDS, pause=0.5)
 
 
 def succeeded(operation):

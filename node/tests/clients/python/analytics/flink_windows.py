@@ -23,8 +23,8 @@ from concurrent.futures import ThreadPoolExecutor
 from botocore.exceptions import BotoCoreError, ClientError
 
 from analytics.flink_support import Application, Runner, records, succeeded, until
-from support.identities import root
 from analytics.kinesis_proxy import UNAVAILABLE, start_proxy
+from support.identities import root
 
 OUTAGE_SECONDS = 360
 KEYS = [f"user-{n}" for n in range(12)]

@@ -23,8 +23,8 @@ from botocore.credentials import Credentials
 from support import replies
 from support.admin import Admin
 from support.cluster import equal, rejected
-from lambda_.functions import until
 from support.identities import REGION, Caller, allow, policy, root, unique
+from support.wait import until
 
 IN_USE, INVALID = "ResourceInUseException", "InvalidArgumentException"
 MISSING, IMPOSSIBLE = "ResourceNotFoundException", "InvalidRequestException"

@@ -8,6 +8,7 @@ The script serves the webhooks on that port. `scaling_backends.rs` has the node'
 
 import base64
 import contextlib
+import functools
 import http.server
 import json
 import os
@@ -18,6 +19,7 @@ import tempfile
 import threading
 import time
 
+from support import wait
 from support.cluster import check, equal, main, rejected
 from support.identities import Caller, allow, policy, root
 
@@ -29,12 +31,7 @@ STUBBORN = f"trap '' TERM; {ANNOUNCE}; exec sleep 900"
 HOOKS = {}
 
 
-def until(what, probe):
-    end = time.monotonic() + PATIENCE_SECONDS
-    while not (found := probe()):
-        assert time.monotonic() < end, f"waited in vain for {what}"
-        time.sleep(0.5)
-    return found
+until = functools.partial(wait.until, seconds=PATIENCE_SECONDS, pause=0.5)
 
 
 class Group:

@@ -12,7 +12,7 @@ import time
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 
-from support import cluster
+from support import cluster, wait
 from botocore.exceptions import ClientError
 from support.cluster import equal
 from support.identities import REGION, allow, deny, policy, root
@@ -63,12 +63,7 @@ def fails(words, call, code="ValidationError", **arguments):
     assert words in message, f"{message!r} lacks {words!r}"
 
 
-def until(condition, what):
-    deadline = time.monotonic() + 180
-    while not (found := condition()):
-        assert time.monotonic() < deadline, f"timed out waiting for {what}"
-        time.sleep(0.3)
-    return found
+until = functools.partial(wait.until, seconds=180, pause=0.3)
 
 
 def steps(*rows):
@@ -234,9 +229,9 @@ def target_tracking_follows_its_metric_and_owns_its_alarms(a):
     fast = LOAD | {"Period": 10}
     a.put(**tracking(fast))
     equal(thresholds(), [10, 9])
-    equal(until(a.desired, "scale-out"), 5)
+    equal(until("scale-out", a.desired), 5)
     a.put(**tracking(fast, TargetValue=100))
-    until(lambda: a.desired() == 1, "scale-in")
+    until("scale-in", lambda: a.desired() == 1)
     a.put(**tracking(DisableScaleIn=True))
     equal(thresholds(), [10])
     a.api.delete_policy(**NAME, PolicyName="p")
@@ -244,7 +239,7 @@ def target_tracking_follows_its_metric_and_owns_its_alarms(a):
     a.put(**tracking())
     a.api.delete_auto_scaling_group(**NAME)
     equal(thresholds(), [])
-    until(lambda: not a.listed("auto_scaling_groups", *NAME), "the deletion")
+    until("the deletion", lambda: not a.listed("auto_scaling_groups", *NAME))
 
 
 @check
@@ -262,8 +257,8 @@ def a_scheduled_action_runs(a):
     a.api.delete_scheduled_action(**NAME, ScheduledActionName="s")
     equal(a.listed("scheduled_actions", "MinSize"), [])
     fails("in the past", put, StartTime="2020-01-01")
-    until(lambda: succeeds("in the past", put, StartTime=time.time() + 3), "a call that arrives in time")
-    equal(until(a.desired, "the action"), 2)
+    until("a call that arrives in time", lambda: succeeds("in the past", put, StartTime=time.time() + 3))
+    equal(until("the action", a.desired), 2)
     equal(a.listed("scheduled_actions", "MinSize"), [])
 
 
@@ -286,7 +281,7 @@ def a_topic_gets_a_test_notification(a):
     sns.subscribe(TopicArn=topic, Protocol="sqs", Endpoint=topic.replace(":sns:", ":sqs:"))
     types = ["autoscaling:EC2_INSTANCE_LAUNCH", "autoscaling:EC2_INSTANCE_TERMINATE"]
     a.api.put_notification_configuration(**NAME, TopicARN=topic, NotificationTypes=types)
-    (received,) = until(lambda: sqs.receive_message(QueueUrl=url, WaitTimeSeconds=5).get("Messages"), "the message")
+    (received,) = until("the message", lambda: sqs.receive_message(QueueUrl=url, WaitTimeSeconds=5).get("Messages"))
     message = json.loads(json.loads(received["Body"])["Message"])
     equal((message["Event"], message["AutoScalingGroupName"]), ("autoscaling:TEST_NOTIFICATION", "jobs"))
     equal(a.listed("notification_configurations", "NotificationType"), types)
@@ -307,7 +302,7 @@ def a_webhook_serves_one_group_in_the_cluster(a):
         equal(sum(won), 1, "winners")
         winner, name = rivals.pop(won.index(True)), {"AutoScalingGroupName": "hooked"}
         assert not takes(winner, "second")
-        (failure,) = until(lambda: winner.describe_scaling_activities(**name)["Activities"], "the webhook's failure")
+        (failure,) = until("the webhook's failure", lambda: winner.describe_scaling_activities(**name)["Activities"])
         equal(failure["StatusCode"], "Failed")
         winner.delete_auto_scaling_group(**name, ForceDelete=True)
         fails("pending delete", winner.update_auto_scaling_group, **name, MaxSize=1)

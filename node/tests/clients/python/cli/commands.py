@@ -4,10 +4,11 @@
 import json
 import os
 
-from support.cluster import check, equal, main
-from lambda_.functions import archive, until
-from support.identities import policy
 from cli.shell import DENIED, NOT_FOUND, PARTIAL, ROOT, TROUBLE, UNREACHABLE, USAGE, Shell, proxy, says
+from lambda_.functions import archive
+from support.cluster import check, equal, main
+from support.identities import policy
+from support.wait import until
 
 
 @check

@@ -13,8 +13,8 @@ import tempfile
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
-from lambda_.functions import until
 from support.identities import root
+from support.wait import until
 
 URL = sys.argv[1]
 ROOT = root([URL])

@@ -13,10 +13,10 @@ import sqlite3
 
 from aws_kinesis_agg.aggregator import AggRecord
 
-from support.cluster import check, equal, main, rejected
-from lambda_.functions import until
-from support.identities import allow, policy, unique
 from cli.shell import DENIED, NOT_FOUND, ROOT, USAGE, Shell, proxy, says
+from support.cluster import check, equal, main, rejected
+from support.identities import allow, policy, unique
+from support.wait import until
 
 
 class Sql(Shell):

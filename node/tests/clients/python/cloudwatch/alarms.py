@@ -6,6 +6,7 @@
 An alarm that ignores missing data, on a metric without data, changes only through SetAlarmState.
 """
 
+import functools
 import json
 import os
 import subprocess
@@ -13,6 +14,7 @@ import time
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 
+from support import wait
 from support.cluster import check, equal, main, receive, rejected
 from support.identities import REGION, allow, deny, policy, root
 
@@ -21,13 +23,8 @@ CONDITION = dict(EvaluationPeriods=1, Threshold=21.0, ComparisonOperator="Greate
 PLAIN = dict(Namespace="Tests", MetricName="load", Statistic="Maximum", Period=10, TreatMissingData="ignore", **CONDITION)
 
 
-def until(condition, what):
-    """Waits long enough for an alarm with a period of a minute to miss an evaluation."""
-    deadline = time.monotonic() + 180
-    while not (found := condition()):
-        assert time.monotonic() < deadline, f"timed out waiting for {what}"
-        time.sleep(0.2)
-    return found
+# The limit is long enough for an alarm with a period of a minute to miss an evaluation.
+until = functools.partial(wait.until, seconds=180, pause=0.2)
 
 
 class Account:
@@ -53,7 +50,7 @@ class Account:
         return [alarm["AlarmName"] for alarm in self.alarms(**filters)]
 
     def reaches(self, name, state):
-        until(lambda: self.alarms(AlarmNames=[name], AlarmTypes=TYPES, StateValue=state), f"{name} in {state}")
+        until(f"{name} in {state}", lambda: self.alarms(AlarmNames=[name], AlarmTypes=TYPES, StateValue=state))
 
     def history(self, **filters):
         found = self.watch.get_paginator("describe_alarm_history").paginate(**filters).build_full_result()
@@ -70,7 +67,7 @@ class Account:
         return topic
 
     def heard(self):
-        (only,) = until(lambda: receive(self.sqs, self.url), "a notification")
+        (only,) = until("a notification", lambda: receive(self.sqs, self.url))
         envelope = json.loads(only["Body"])
         return envelope["Subject"], json.loads(envelope["Message"])
 
@@ -132,7 +129,7 @@ def actions(cluster):
     equal(own.heard()[1]["NewStateReason"], "first")
     equal(len(own.history(HistoryItemType="StateUpdate")), 2)
     expected = {f"Successfully executed action {topic}", *(f"Failed to execute action {arn}" for arn in broken)}
-    until(lambda: set(own.history(HistoryItemType="Action")) == expected, "the outcomes of the actions")
+    until("the outcomes of the actions", lambda: set(own.history(HistoryItemType="Action")) == expected)
     own.watch.disable_alarm_actions(AlarmNames=["a", "absent"])
     own.set("a", "ALARM", "silent")
     own.watch.enable_alarm_actions(AlarmNames=["a"])
@@ -183,7 +180,7 @@ def suppressed(cluster):
         own.watch.put_composite_alarm(AlarmName="c", AlarmRule="ALARM(a)", ActionsSuppressor=suppressor, **periods, **actions)
 
     def held_by(reason):
-        until(lambda: own.alarms(AlarmTypes=["CompositeAlarm"])[0].get("ActionsSuppressedBy") == reason, reason)
+        until(reason, lambda: own.alarms(AlarmTypes=["CompositeAlarm"])[0].get("ActionsSuppressedBy") == reason)
 
     own.put("a")
     own.put("deploying")

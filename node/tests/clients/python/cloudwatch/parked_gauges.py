@@ -4,11 +4,13 @@
     parked_gauges.py fill|drain ADMIN_ADDRESS URL...
 """
 
+import functools
 import json
 import sys
 import time
 import urllib.request
 
+from support import wait
 from support.cluster import client
 
 PART, ADMIN, URL = sys.argv[1:4]
@@ -17,11 +19,7 @@ sqs, cloudwatch = (client(URL, service=name, retries=retries) for name in ("sqs"
 NAMES, BACKLOG = ["first", "second", "third"], 12
 
 
-def until(what, is_so):
-    deadline = time.monotonic() + 180
-    while not is_so():
-        assert time.monotonic() < deadline, f"{what}: {[points(name, 0) for name in NAMES]}"
-        time.sleep(0.5)
+until = functools.partial(wait.until, seconds=180, pause=0.5, details=lambda: [points(name, 0) for name in NAMES])
 
 
 def points(name, since, period=10):

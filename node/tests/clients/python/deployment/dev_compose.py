@@ -25,9 +25,10 @@ from botocore.awsrequest import AWSRequest
 from botocore.config import Config
 from botocore.credentials import Credentials
 from botocore.exceptions import ClientError
+from lambda_.functions import EVALUATE, Function, is_running
 from support.cluster import equal
-from lambda_.functions import EVALUATE, Function, is_running, until
 from support.identities import Caller
+from support.wait import until
 
 DEPLOY = pathlib.Path(__file__).resolve().parents[5] / "deploy"
 sys.path.append(str(DEPLOY / "image"))

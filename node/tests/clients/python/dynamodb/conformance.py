@@ -7,8 +7,8 @@ The URLs are the nodes of one cluster. Calls of one check go to different nodes 
 """
 
 from dynamodb.checks import errors, items, leases, locks, tables, transactions  # noqa: F401
-from support.cluster import main
 from dynamodb.clients import Tables
+from support.cluster import main
 
 if __name__ == "__main__":
     main(Tables, covers=[("dynamodb", "json")])

@@ -20,16 +20,13 @@ from botocore.auth import SigV4Auth
 from botocore.awsrequest import AWSRequest
 from botocore.credentials import Credentials
 
+from firehose.helpers import policy
 from support.cluster import client, rejected
 from support.disks import until
 
 PART, ADMIN, DIRECTORY, URL = sys.argv[1:]
 ROOT = Credentials(os.environ["MILLRACE_ROOT_ACCESS_KEY_ID"], os.environ["MILLRACE_ROOT_SECRET_ACCESS_KEY"])
 firehose, iam, kinesis, kms, s3 = (client(URL, service=name) for name in ("firehose", "iam", "kinesis", "kms", "s3"))
-
-
-def policy(**statement):
-    return json.dumps({"Version": "2012-10-17", "Statement": [{"Effect": "Allow", **statement}]})
 
 
 class Stream:

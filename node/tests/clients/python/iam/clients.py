@@ -10,7 +10,7 @@ import botocore.session
 from support import identities
 from support import replies
 from support.cluster import rejected
-from support.identities import Caller, allow, policy
+from support.identities import Caller, allow, policy, trust
 
 SEND = policy(allow("sqs:SendMessage"))
 ADMINISTRATOR = "arn:aws:iam::aws:policy/AdministratorAccess"
@@ -64,14 +64,6 @@ class InTurn:
 
     def __getitem__(self, operation):
         return getattr(self, botocore.xform_name(operation))
-
-
-def trust(arn):
-    return policy({"Effect": "Allow", "Action": "sts:AssumeRole", "Principal": {"AWS": arn}})
-
-
-def tags(**values):
-    return [{"Key": key, "Value": value} for key, value in values.items()]
 
 
 def fails(code, call, **arguments):

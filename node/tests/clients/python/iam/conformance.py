@@ -8,8 +8,8 @@ the nodes in turn. ROOT_FILE names their `--root-credentials-file`.
 """
 
 from iam.checks import consistency, entities, managed, permissions  # noqa: F401
-from support.cluster import main
 from iam.clients import Account
+from support.cluster import main
 
 if __name__ == "__main__":
     # Nobody has a login profile to delete, and simulations have checks of their own.

@@ -9,8 +9,8 @@ KINESIS_IN_CBOR=1 they are made in the protocol of the Java clients.
 
 from kinesis.checks import (  # noqa: F401
     aggregation, consumers, metrics, producers, records, settings, shards)
-from support.cluster import main
 from kinesis.clients import Streams
+from support.cluster import main
 from support.replies import KINESIS_PROTOCOL
 
 if __name__ == "__main__":

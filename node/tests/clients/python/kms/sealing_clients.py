@@ -4,10 +4,10 @@ import os
 import pathlib
 import urllib.request
 
-from support.identities import root, unique
 from kinesis.clients import Streams
 from sns.clients import Topics
-from support.stand_ins import until
+from support.identities import root, unique
+from support.wait import until
 
 SECRET = "must-be-sealed"
 
@@ -52,7 +52,7 @@ class Sealing(Topics, Streams):
                         if line.startswith(f"millrace_topic_{metric}_total") and topic.split(":")[-1] in line:
                             yield float(line.split()[-1])
 
-        until(lambda: sum(values()) >= least, f"{least} {metric}")
+        until(f"{least} {metric}", lambda: sum(values()) >= least)
 
     def files_with(self, text):
         found = []

@@ -5,9 +5,9 @@ import json
 
 import urllib3
 
+from lambda_.functions import archive, role
 from support import cluster
 from support.cluster import rejected
-from lambda_.functions import archive, role
 from support.identities import REGION, root
 
 F = {"FunctionName": "f"}

@@ -19,11 +19,12 @@ import uuid
 
 import urllib3
 
+from lambda_.accounts import Account, F, check, conflict, content, denied, invalid, missing, returning, stale
+from lambda_.functions import Runner, archive, role
 from support import cluster
 from support.cluster import equal, rejected
-from lambda_.accounts import Account, F, check, conflict, content, denied, invalid, missing, returning, stale
-from lambda_.functions import Runner, archive, role, until
 from support.identities import REGION, allow, deny, root, unique
+from support.wait import until
 
 RUNNER_OPERATIONS = {"PollInvocations", "ReportInvocation", "PutFunctionLogs", "ReadFunctionCode", "GetRunnerStatus"}
 

@@ -11,9 +11,10 @@ import subprocess
 import sys
 import tempfile
 
+from lambda_.functions import EVALUATE, Function, archive, is_running
 from support.cluster import equal
-from lambda_.functions import EVALUATE, Function, archive, is_running, until
 from support.identities import Caller
+from support.wait import until
 
 PORT = int(sys.argv[1])
 admin = Caller([f"http://127.0.0.1:{PORT}"], "root", "a-secret-of-twenty-or-more-characters")

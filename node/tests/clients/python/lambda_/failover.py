@@ -14,9 +14,10 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from lambda_.functions import Function, Runner
 from support.cluster import receive
-from lambda_.functions import Function, Runner, until
 from support.identities import REGION, root
+from support.wait import until
 
 COUNT, KILLS = int(sys.argv[2]), int(sys.argv[3])
 # The message group or partition key of a number is its remainder. No call has a key twice.

@@ -14,10 +14,11 @@ import sys
 import threading
 import time
 
+from lambda_.functions import PATIENCE_SECONDS, Function, Runner, role
 from support import cluster as checks
 from support.cluster import check, equal, rejected
-from lambda_.functions import PATIENCE_SECONDS, Function, Runner, role, until
 from support.identities import REGION, root, unique
+from support.wait import until
 
 HANDLER = """
     import json, os, socket

@@ -18,9 +18,10 @@ from pathlib import Path
 
 import boto3
 
-from lambda_.functions import Function, Runner, until
-from support.identities import REGION, Caller, unique
+from lambda_.functions import Function, Runner
 from sqs.idle_figures import PORTS, await_gauge, start, usage
+from support.identities import REGION, Caller, unique
+from support.wait import until
 
 MESSAGES = int(os.environ.get("MESSAGES", 50_000))
 QUEUES = int(os.environ.get("QUEUES", 1_000))

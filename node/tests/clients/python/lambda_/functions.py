@@ -14,7 +14,6 @@ import subprocess
 import sys
 import tempfile
 import textwrap
-import time
 import zipfile
 
 from botocore.exceptions import ClientError
@@ -24,15 +23,6 @@ from support.identities import REGION, allow, policy, unique
 PATIENCE_SECONDS = 120
 # A handler that evaluates its event as a Python expression.
 EVALUATE = "import os, subprocess, time\ndef handler(event, context): return eval(event)"
-
-
-def until(what, probe):
-    """Returns the probe's first true result."""
-    end = time.monotonic() + PATIENCE_SECONDS
-    while not (found := probe()):
-        assert time.monotonic() < end, f"timed out waiting for {what}"
-        time.sleep(0.1)
-    return found
 
 
 def is_running(pid):

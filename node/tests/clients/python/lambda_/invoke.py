@@ -22,11 +22,12 @@ from botocore.auth import SigV4Auth
 from botocore.awsrequest import AWSRequest
 from botocore.credentials import Credentials
 
+from lambda_.functions import PATIENCE_SECONDS, Function
 from support import identities
 from support import replies
 from support.cluster import code, equal, rejected
-from lambda_.functions import PATIENCE_SECONDS, Function, until
 from support.identities import REGION, Caller, allow, unique
+from support.wait import until
 
 admin = identities.root(sys.argv[2:])
 nodes = [admin.client("lambda", n, retries={"total_max_attempts": 1}, max_pool_connections=30) for n in range(3)]

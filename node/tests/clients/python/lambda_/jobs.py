@@ -6,9 +6,10 @@ A job is a name. The handler notes when each starts and ends.
 import json
 from pathlib import Path
 
+from lambda_.functions import Function
 from support.cluster import receive
-from lambda_.functions import Function, until
 from support.identities import REGION, unique
+from support.wait import until
 
 HANDLER = """
     import base64, os, time

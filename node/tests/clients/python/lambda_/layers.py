@@ -23,10 +23,10 @@ import zipfile
 
 import urllib3
 
-from support import cluster
-from support.cluster import equal
 from lambda_.accounts import Account, F, check, content, denied, invalid, missing, returning
 from lambda_.functions import Runner, archive
+from support import cluster
+from support.cluster import equal
 from support.identities import REGION, allow, deny, root
 
 MIB = 1 << 20

@@ -11,9 +11,10 @@ import json
 
 from botocore.exceptions import ClientError
 
+from lambda_.functions import Function, role
 from support.cluster import check, code, equal, main, rejected
-from lambda_.functions import Function, role, until
 from support.identities import REGION, allow, deny, root, unique
+from support.wait import until
 
 HANDLER = "def handler(event, context): pass"
 

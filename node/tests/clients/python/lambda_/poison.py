@@ -9,10 +9,11 @@ import sys
 import tempfile
 import time
 
-from support.cluster import equal
+from lambda_.functions import Runner
 from lambda_.jobs import Jobs
-from lambda_.functions import Runner, until
+from support.cluster import equal
 from support.identities import allow, policy, root, unique
+from support.wait import until
 
 admin = root(sys.argv[1:])
 s3, iam, firehose = map(admin.client, ["s3", "iam", "firehose"])

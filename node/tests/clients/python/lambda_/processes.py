@@ -12,9 +12,10 @@ import sys
 import tempfile
 import zipfile
 
+from lambda_.functions import EVALUATE, Function, Runner, archive, is_running, role
 from support.cluster import check, equal, main, rejected
-from lambda_.functions import EVALUATE, Function, Runner, archive, is_running, role, until
 from support.identities import allow, root
+from support.wait import until
 
 BOOTSTRAP = """
     #!/usr/bin/env python3

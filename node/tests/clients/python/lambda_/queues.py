@@ -21,9 +21,10 @@ from botocore.awsrequest import AWSRequest
 from botocore.credentials import Credentials
 from botocore.httpsession import URLLib3Session
 
+from lambda_.functions import Function, Runner, role
 from support.cluster import check, equal, main, receive, rejected
-from lambda_.functions import Function, Runner, role, until
 from support.identities import REGION, allow, deny, policy, root, unique
+from support.wait import until
 
 admin = root([argument for argument in sys.argv if argument.startswith("http")])
 sqs, sns, iam, cloudwatch = (admin.client(service) for service in ("sqs", "sns", "iam", "cloudwatch"))

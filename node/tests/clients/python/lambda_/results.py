@@ -10,9 +10,10 @@ import tempfile
 import time
 import urllib.request
 
+from lambda_.functions import Function, Runner
 from lambda_.jobs import Jobs
-from lambda_.functions import Function, Runner, until
 from support.identities import root, unique
+from support.wait import until
 
 HANDLER = """
     import os

@@ -8,10 +8,11 @@ import pathlib
 import sys
 import tempfile
 
+from lambda_.functions import EVALUATE, Function, Runner, is_running
 from support import cluster as checks
 from support.cluster import check, equal
-from lambda_.functions import EVALUATE, Function, Runner, is_running, until
 from support.identities import root
+from support.wait import until
 
 # It reports its user, and the environments of itself, its watchdog and the runner.
 SPY = """

@@ -11,11 +11,12 @@ import subprocess
 import sys
 import tempfile
 
+from lambda_.confined import confine
+from lambda_.functions import EVALUATE, PATIENCE_SECONDS, Function, Runner, archive
 from support import cluster as checks
 from support.cluster import check, equal, rejected
-from lambda_.confined import confine
-from lambda_.functions import EVALUATE, PATIENCE_SECONDS, Function, Runner, archive, until
 from support.identities import Caller, root, unique
+from support.wait import until
 
 BINARY, DEV_PORT = os.environ["MILLRACE_BINARY"], int(os.environ["DEV_PORT"])
 PATH = f"{os.path.dirname(sys.executable)}:/usr/bin:/bin"

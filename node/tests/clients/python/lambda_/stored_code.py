@@ -7,9 +7,9 @@ import time
 
 import urllib3
 
-from support.cluster import equal, rejected
 from lambda_.accounts import Account, F, invalid, returning
 from lambda_.functions import archive
+from support.cluster import equal, rejected
 from support.identities import root
 
 step, *endpoints = sys.argv[1:]

@@ -14,8 +14,9 @@ import threading
 import traceback
 from concurrent.futures import ThreadPoolExecutor
 
-from lambda_.functions import PATIENCE_SECONDS, Function, Runner, role, until
+from lambda_.functions import PATIENCE_SECONDS, Function, Runner, role
 from support.identities import REGION, allow, deny, policy, root, unique
+from support.wait import until
 
 RELAY = """
     import http.client, json, os

@@ -14,10 +14,11 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
-from support.cluster import equal, rejected
+from lambda_.functions import PATIENCE_SECONDS, Runner
 from lambda_.jobs import Jobs
-from lambda_.functions import PATIENCE_SECONDS, Runner, until
+from support.cluster import equal, rejected
 from support.identities import root
+from support.wait import until
 
 admin = root(sys.argv[2:])
 RUNNING = ["standard-1", "standard-2", "fifo-1", "a-1", "b-1", "event", "call"]

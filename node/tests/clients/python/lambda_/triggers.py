@@ -10,10 +10,11 @@ import base64
 import json
 import sys
 
+from lambda_.functions import Function, Runner
 from support.cluster import check, equal, main, one, rejected
-from lambda_.functions import Function, Runner, until
 from support.identities import allow, policy, root, unique
 from support.signer import Signer
+from support.wait import until
 
 ADMIN = root([url for url in sys.argv if url.startswith("http")])
 SOURCE = """

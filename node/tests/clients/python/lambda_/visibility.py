@@ -12,10 +12,11 @@ import subprocess
 import sys
 import time
 
+from lambda_.functions import Function, Runner, role
 from support.admin import Admin
 from support.cluster import check, equal, main, receive, rejected
-from lambda_.functions import Function, Runner, role, until
 from support.identities import REGION, allow, policy, root, unique
+from support.wait import until
 
 admin = root([argument for argument in sys.argv if argument.startswith("http")])
 sqs, sns, s3, kinesis, logs = (admin.client(service) for service in ("sqs", "sns", "s3", "kinesis", "logs"))

@@ -13,11 +13,12 @@ from concurrent.futures import ThreadPoolExecutor
 
 import watchtower
 
-from support.cluster import check, equal, main, rejected
-from lambda_.functions import Function, Runner, role, until
-from support.identities import REGION, allow, unique
+from lambda_.functions import Function, Runner, role
 from logs.helpers import ADMIN, SOURCE, Group, events, filtered, messages, now_ms, printed, retrying, texts
+from support.cluster import check, equal, main, rejected
+from support.identities import REGION, allow, unique
 from support.signer import Signer
+from support.wait import until
 
 INVALID, MISSING = "InvalidParameterException", "ResourceNotFoundException"
 HOUR_MS, DAY_MS = 3_600_000, 86_400_000

@@ -4,9 +4,10 @@ import sys
 import time
 import uuid
 
+from lambda_.functions import Function
 from support.cluster import equal
-from lambda_.functions import Function, until
 from support.identities import root
+from support.wait import until
 
 ADMIN = root([url for url in sys.argv if url.startswith("http")])
 SOURCE = """

@@ -13,10 +13,11 @@ import threading
 import time
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
-from support.cluster import check, equal, main, rejected
-from lambda_.functions import Function, Runner, until
-from support.identities import REGION, allow, policy, unique
+from lambda_.functions import Function, Runner
 from logs.helpers import ADMIN, Group, events, messages, now_ms, printed, retrying, texts
+from support.cluster import check, equal, main, rejected
+from support.identities import REGION, allow, policy, unique
+from support.wait import until
 
 SNS = {"Service": "sns.amazonaws.com"}
 POWERTOOLS = """

@@ -7,8 +7,8 @@ The URLs are the nodes of one cluster in `enforce` mode that has a store.
 """
 
 from s3.event_checks import buckets, streams  # noqa: F401
-from support.cluster import main
 from s3.event_clients import Events
+from support.cluster import main
 
 if __name__ == "__main__":
     main(Events)

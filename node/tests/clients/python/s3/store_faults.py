@@ -6,6 +6,7 @@ It starts three nodes and a proxy in front of the store at STORE_URL, on the 12 
 """
 
 import contextlib
+import functools
 import hashlib
 import http.client
 import http.server
@@ -18,7 +19,6 @@ import subprocess
 import sys
 import tempfile
 import threading
-import time
 import traceback
 import urllib.parse
 import urllib.request
@@ -27,11 +27,12 @@ from concurrent.futures import ThreadPoolExecutor
 import boto3
 from botocore.exceptions import ClientError
 
+from support import wait
 from support.admin import Admin
 from support.cluster import client, equal, receive, receive_exactly, rejected
-from video.helpers import PutMedia, Video, persisted
 from support.identities import Caller, unique
 from video.capture import fragment, header
+from video.helpers import PutMedia, Video, persisted
 
 BINARY, PORT = os.path.abspath(sys.argv[1]), int(sys.argv[2])
 STORE, KEY_ID, SECRET = (os.environ[f"STORE_{name}"] for name in ("URL", "KEY_ID", "SECRET"))
@@ -47,12 +48,7 @@ s3, sqs = (client(URLS[0], service=service, retries={"mode": "legacy", "max_atte
 nodes, pool = {}, ThreadPoolExecutor(64)
 
 
-def until(what, attempt):
-    deadline = time.monotonic() + PATIENCE
-    while not (found := attempt()):
-        assert time.monotonic() < deadline, f"waited in vain for {what}"
-        time.sleep(0.2)
-    return found
+until = functools.partial(wait.until, seconds=PATIENCE, pause=0.2)
 
 
 class Proxy(http.server.BaseHTTPRequestHandler):

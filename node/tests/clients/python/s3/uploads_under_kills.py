@@ -18,8 +18,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 from botocore.exceptions import BotoCoreError, ClientError
 
-from support.cluster import equal, receive
 from s3.event_clients import Events, record_in, rule
+from support.cluster import equal, receive
 
 UPLOADS, KILLS = int(os.environ.get("MILLRACE_UPLOADS", 240)), int(os.environ.get("MILLRACE_KILLS", 3))
 WRITERS, TIMEOUT = 8, 180

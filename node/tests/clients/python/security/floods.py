@@ -19,10 +19,10 @@ import threading
 import time
 import urllib.request
 
-from support.cluster import equal, rejected
-from support.disks import until
 from security.flooding import keyless, tenant
 from security.flooding.wire import Link, for_seconds, request
+from support.cluster import equal, rejected
+from support.disks import until
 from support.identities import Caller
 
 MEMORY_BYTES, DISK_BYTES = 256 << 20, 512 << 20

@@ -8,8 +8,8 @@ answers are those of AWS, as in `sqs/conformance.py`.
 """
 
 from sns.checks import fifo_topics, filters, publishing, subscriptions, topics, undelivered  # noqa: F401
-from support.cluster import main
 from sns.clients import Topics, needs_gateway
+from support.cluster import main
 
 if __name__ == "__main__":
     # `sns/gateways.py` covers the others.

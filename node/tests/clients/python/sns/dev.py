@@ -8,9 +8,9 @@ import json
 import re
 import urllib.request
 
-from support.cluster import check, equal, main, one
 from sns.clients import Topics, verify
-from support.stand_ins import until
+from support.cluster import check, equal, main, one
+from support.wait import until
 
 
 @check
@@ -25,12 +25,12 @@ def emails_and_text_messages_are_in_the_inbox(cluster):
 
     cluster.sns(0).subscribe(TopicArn=topic, Protocol="email", Endpoint=address)
     cluster.sns(1).subscribe(TopicArn=topic, Protocol="sms", Endpoint=phone)
-    until(inbox, "the email that asks for a confirmation")
+    until("the email that asks for a confirmation", inbox)
     urllib.request.urlopen(re.search(r"http\S+", inbox()[0]["Message"]).group(), timeout=30).close()
     cluster.sns(2).publish(TopicArn=topic, Subject="news", Message="hällo")
-    until(lambda: inbox(f"?to={phone}"), "the text message")
+    until("the text message", lambda: inbox(f"?to={phone}"))
     equal(inbox(f"?to={phone}")[0], {"To": phone, "Message": "hällo"}, "text message")
-    until(lambda: inbox("?to=jane%40example.com")[-1]["Subject"] == "news", "the email")
+    until("the email", lambda: inbox("?to=jane%40example.com")[-1]["Subject"] == "news")
     equal(inbox(f"?to={address}")[-1]["Message"].splitlines()[0], "hällo", "email")
     urllib.request.urlopen(urllib.request.Request(url, method="DELETE"), timeout=30).close()
     equal(inbox(), [], "messages")

@@ -15,9 +15,9 @@ from sns import platform_error_rows
 from sns import sms_error_rows
 from botocore import xform_name
 from botocore.exceptions import ClientError
-from support.cluster import client, equal
 from sns.clients import Topics
 from sns.error_fixture import Fixture
+from support.cluster import client, equal
 from support.stand_ins import Http
 
 # Errors of the model that no request can cause, for the reasons that api/services/sns/README.md gives.

@@ -12,10 +12,10 @@ from concurrent.futures import ThreadPoolExecutor
 
 from botocore.exceptions import BotoCoreError, ClientError
 
-from support.cluster import equal, receive, rejected
-from lambda_.functions import until
-from support.identities import allow, policy, root
 from all_services.quotas import application
+from support.cluster import equal, receive, rejected
+from support.identities import allow, policy, root
+from support.wait import until
 
 SERVICE = {"Principal": {"Service": "sns.amazonaws.com"}}
 KINDS = ("EndpointCreated", "EndpointUpdated", "EndpointDeleted", "DeliveryFailure")

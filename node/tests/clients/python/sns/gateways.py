@@ -9,8 +9,8 @@ The nodes of the cluster must know the three ports as those of the gateways, whe
 import os
 
 from sns.checks import apple_push, emails, functions, google_push, other_platforms, text_messages  # noqa: F401
-from support.cluster import main
 from sns.clients import Topics, needs_gateway
+from support.cluster import main
 from support.stand_ins import Http, Http2, Mail
 
 

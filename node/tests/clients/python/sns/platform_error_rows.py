@@ -1,8 +1,8 @@
 """Every way to an error of platform applications and their endpoints; see `sns/error_rows.py`."""
 
-from sqs.error_rows import Row
 from sns.error_fixture import credential
 from sns.error_rows import arns, invalid, not_null
+from sqs.error_rows import Row
 
 # What operations need besides the application, or the endpoint, that they are for.
 OF_APPLICATIONS = {

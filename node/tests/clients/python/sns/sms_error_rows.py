@@ -1,7 +1,7 @@
 """Every way to an error of text messages, as `sns/error_rows.py` has it."""
 
-from sqs.error_rows import Row
 from sns.error_rows import VALIDATION, invalid, not_null
+from sqs.error_rows import Row
 
 # The member for the phone's number, and what operations need besides.
 OF_PHONES = {

@@ -4,8 +4,8 @@ import json
 import urllib.error
 import urllib.request
 
-from support import replies
 from sqs.query import AUTHORIZATION
+from support import replies
 
 CONTENT_TYPE = "application/x-amz-json-1.0"
 

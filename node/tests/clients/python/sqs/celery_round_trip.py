@@ -18,6 +18,7 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 from support import cluster as nodes
+from support.wait import until
 
 LIMIT_S = 60
 STOP_LIMIT_S = 30
@@ -66,15 +67,6 @@ class Worker:
         nodes.equal(self._process.wait(STOP_LIMIT_S), 0, "exit code of a worker")
 
 
-def until(what, probe):
-    """What the probe gives as soon as it gives something."""
-    deadline = time.monotonic() + LIMIT_S
-    while not (found := probe()):
-        assert time.monotonic() < deadline, f"no {what} within {LIMIT_S} s"
-        time.sleep(0.1)
-    return found
-
-
 def run(check, *arguments):
     began = time.monotonic()
     check(*arguments)
@@ -121,7 +113,7 @@ def a_killed_workers_task_runs_again(tasks, victim, heir):
     """a task that was not acknowledged goes to another worker once its message is visible again"""
     sent = time.time()
     result = tasks.outlives_its_worker.delay()
-    [first] = until("start of the task", lambda: tasks.journal(result.id))
+    [first] = until("start of the task", lambda: tasks.journal(result.id), seconds=LIMIT_S)
     victim.kill()
     with heir() as worker:
         result.get(timeout=LIMIT_S)

@@ -16,10 +16,10 @@ from sqs.aws_json import AwsJson
 from sqs.aws_json import Rejected as RejectedInJson
 from botocore import xform_name
 from botocore.exceptions import ClientError
-from support.cluster import Cluster, client, equal, one
 from sqs.error_rows import rows
 from sqs.error_table import ERRORS, MODEL, NO_CAUSE, NO_QUEUE_URL, SHOWN_ONCE
 from sqs.spent_polls import spent_polls
+from support.cluster import Cluster, client, equal, one
 
 
 def fixture(cluster):

@@ -11,9 +11,9 @@ import base64
 import hashlib
 import json
 
-from support.cluster import Cluster, check, equal, main
 from sqs.digest import digest
 from sqs.query import Query, Rejected, named, numbered, pairs
+from support.cluster import Cluster, check, equal, main
 
 
 class QueryCluster(Cluster):

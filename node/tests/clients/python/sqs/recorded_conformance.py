@@ -17,9 +17,9 @@ from urllib.parse import urlsplit
 from sqs import query
 from sqs.aws_json import AwsJson
 from sqs.aws_json import Rejected as RejectedInJson
-from support.cluster import client
 from sqs.error_table import ERRORS
 from sqs.recorded import cases, members
+from support.cluster import client
 
 AT_ONCE = 4
 PREFIX = "table-"

@@ -23,9 +23,9 @@ import urllib.parse
 import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 
+from lambda_.functions import archive
 from support.cluster import client, equal
 from support.disks import TIMEOUT, until
-from lambda_.functions import archive
 
 BINARY, PORT = os.path.abspath(sys.argv[1]), int(sys.argv[2])
 PARTIAL = 9

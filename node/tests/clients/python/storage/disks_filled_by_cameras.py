@@ -4,9 +4,9 @@ import re
 import sys
 
 from support.disks import Queue, leader, nodes_of, until
-from video.helpers import Video, persisted
 from support.identities import Caller
 from video.capture import block, fragment, header
+from video.helpers import Video, persisted
 
 nodes = nodes_of(sys.argv[1:])
 video = Video(Caller(sys.argv[1::3], "test", "test"))

@@ -20,10 +20,11 @@ from concurrent.futures import ThreadPoolExecutor
 
 from botocore.exceptions import BotoCoreError, ClientError
 
+from support import wait
 from support.admin import Admin
 from support.cluster import client, equal
-from video.helpers import Video
 from support.identities import Caller
+from video.helpers import Video
 from video.reading import HEADER, fragment, get_media
 
 BINARY, PORT = os.path.abspath(sys.argv[1]), int(sys.argv[2])
@@ -43,14 +44,7 @@ kinesis, sqs, sns = (client(URLS[0], service=service) for service in ("kinesis",
 video, nodes, urls = Video(Caller(URLS, "test", "test")), {}, {}
 
 
-def until(what, attempt):
-    deadline = time.monotonic() + PATIENCE
-    while True:
-        with contextlib.suppress(ClientError, OSError):
-            if found := attempt():
-                return found
-        assert time.monotonic() < deadline, f"waited in vain for {what}"
-        time.sleep(0.2)
+until = functools.partial(wait.until, seconds=PATIENCE, pause=0.2, retry_on=(ClientError, OSError))
 
 
 def start(n, park_after=3600):

@@ -12,13 +12,13 @@ from concurrent.futures import ThreadPoolExecutor
 
 from botocore.exceptions import ClientError
 
-from support.cluster import client, code
-from support.disks import leader, until
-from video.helpers import Video, persisted
-from support.identities import Caller
 from storage.tiering import BATCH, DIRECTORY, FLAGS, MIB, URLS, ask, content, firehose, kinesis, metric, nodes, objects
 from storage.tiering import put, restart, s3, say, sns, sqs, start, store, texts
+from support.cluster import client, code
+from support.disks import leader, until
+from support.identities import Caller
 from video.capture import block, fragment, header
+from video.helpers import Video, persisted
 
 ROLE = "arn:aws:iam::000000000000:role/any"
 SERVER = until("the members", lambda: nodes[0].status()["members"])[0]["peer"]

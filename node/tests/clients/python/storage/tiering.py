@@ -26,9 +26,9 @@ import boto3
 
 from support.cluster import client
 from support.disks import Node, leader, until
-from video.helpers import Video, persisted
 from support.identities import Caller
 from video.capture import block, fragment, header
+from video.helpers import Video, persisted
 
 MIB = 1 << 20
 # Ballast leaves the stream less room than it needs.

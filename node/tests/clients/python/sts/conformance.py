@@ -16,9 +16,9 @@ import time
 import boto3
 from botocore.exceptions import ClientError
 
-from support.cluster import check, code, equal, main, rejected
-from support.identities import REGION, allow, deny, policy, root, unique
 from sts.oidc_issuer import DISCOVERY, Issuer
+from support.cluster import check, code, denied, equal, main, rejected
+from support.identities import REGION, allow, deny, policy, root, unique
 
 LIST = "sqs:ListQueues"
 BLUE = {"StringEquals": {"aws:PrincipalTag/team": "blue"}}
@@ -33,10 +33,6 @@ def role(owner, principal, *rights, action="sts:AssumeRole", condition=None):
     if rights:
         iam.put_role_policy(RoleName=name, PolicyName="rights", PolicyDocument=policy(*rights))
     return {"RoleArn": made["Role"]["Arn"], "RoleSessionName": "test"}
-
-
-def denied(call, **arguments):
-    return rejected("AccessDenied", call, status=403, **arguments)
 
 
 def may_list(caller):

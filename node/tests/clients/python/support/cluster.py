@@ -122,6 +122,21 @@ def invalid(call, **arguments):
     return rejected("InvalidParameterValue", call, "InvalidParameterValueException", **arguments)
 
 
+def denied(call, **arguments):
+    """Asserts that a call fails with AccessDenied. Returns the message."""
+    return rejected("AccessDenied", call, status=403, **arguments)
+
+
+def tags(**values):
+    """Tags as IAM and S3 list them."""
+    return [{"Key": key, "Value": value} for key, value in values.items()]
+
+
+def queue_arn(sqs, url):
+    """Reads a queue's ARN from its attributes."""
+    return sqs.get_queue_attributes(QueueUrl=url, AttributeNames=["QueueArn"])["Attributes"]["QueueArn"]
+
+
 def receive(sqs, url, most=10, wait=5, **arguments):
     """One long poll; its messages."""
     arguments.setdefault("MessageSystemAttributeNames", ["All"])

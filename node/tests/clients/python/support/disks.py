@@ -1,27 +1,22 @@
 """Three nodes on small disks, and ballast files that fill those disks as another program would."""
 
 import errno
+import functools
 import json
 import os
-import time
 import urllib.error
 import urllib.request
 
 from botocore.exceptions import ClientError
 
+from support import wait
 from support.cluster import client, code
 
 # Seconds. One wait may be for filling or draining a whole disk on an overloaded machine.
 TIMEOUT = 300
 
 
-def until(what, is_so):
-    """Polls until `is_so` gives a true value, and returns that."""
-    end = time.monotonic() + TIMEOUT
-    while not (value := is_so()):
-        assert time.monotonic() < end, f"waited {TIMEOUT} s for {what}"
-        time.sleep(0.02)
-    return value
+until = functools.partial(wait.until, seconds=TIMEOUT, pause=0.02)
 
 
 def taken(throttling, call, **arguments):

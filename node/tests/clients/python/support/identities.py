@@ -32,6 +32,11 @@ def root(endpoints):
     return Caller(endpoints, os.environ["MILLRACE_ROOT_ACCESS_KEY_ID"], os.environ["MILLRACE_ROOT_SECRET_ACCESS_KEY"])
 
 
+def trust(arn):
+    """A trust policy that lets this principal assume a role."""
+    return policy({"Effect": "Allow", "Action": "sts:AssumeRole", "Principal": {"AWS": arn}})
+
+
 def allow(action, resource="*", **elements):
     """A statement. `elements` are further ones, such as `Principal` and `Condition`."""
     return {"Effect": "Allow", "Action": action, "Resource": resource, **elements}

@@ -43,13 +43,6 @@ def model(name):
     return ServiceModel(description, name)
 
 
-def until(condition, what):
-    deadline = time.monotonic() + 30
-    while not condition():
-        assert time.monotonic() < deadline, f"timed out waiting for {what}"
-        time.sleep(0.1)
-
-
 @dataclass
 class Reply:
     status: int

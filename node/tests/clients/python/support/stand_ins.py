@@ -4,7 +4,6 @@ import gzip
 import json
 import socket
 import threading
-import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from types import SimpleNamespace
 
@@ -14,14 +13,6 @@ import h2.events
 from aiosmtpd.controller import Controller
 
 TIMEOUT = 120
-
-
-def until(is_so, what):
-    """Asks again until it is so."""
-    end = time.monotonic() + TIMEOUT
-    while not is_so():
-        assert time.monotonic() < end, f"not within {TIMEOUT} s: {what}"
-        time.sleep(0.1)
 
 
 class Notes:

@@ -18,8 +18,8 @@ from botocore.awsrequest import AWSRequest
 from botocore.credentials import Credentials
 
 from support.cluster import check, equal, main
-from video.helpers import CLUSTER, SEGMENT, element, tags
 from support.identities import REGION, Caller, allow, root, unique
+from video.helpers import CLUSTER, SEGMENT, element, tags
 
 END = tags(AWS_KINESISVIDEO_END_OF_FRAGMENT="")
 UNKNOWN_SIZE = b"\xff"

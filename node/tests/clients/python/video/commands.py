@@ -17,9 +17,9 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timezone
 from urllib.parse import urlsplit
 
-from support.cluster import equal
-from lambda_.functions import until
 from cli.shell import NOT_FOUND, PARTIAL, ROOT, UNREACHABLE, URL, USAGE, Shell, says
+from support.cluster import equal
+from support.wait import until
 
 CAMERA, PASSWORD = os.environ["CAMERA_ADDRESS"], "hunter@2#"
 CLUSTER = bytes.fromhex("1f43b675")

@@ -18,9 +18,10 @@ from botocore.handlers import add_retry_headers
 
 from support import replies
 from support.cluster import code, equal, receive_exactly, rejected
-from video.helpers import PutMedia, Video, clip, persisted, split, tags
 from support.identities import REGION, allow, deny, policy, root
-from support.signer import Signer, until
+from support.signer import Signer
+from support.wait import until
+from video.helpers import PutMedia, Video, clip, persisted, split, tags
 
 invalid = partial(rejected, "InvalidArgumentException")
 missing = partial(rejected, "ResourceNotFoundException", status=404)
@@ -288,7 +289,7 @@ def two_hours_later(admin):
     """A new retention applies to stored fragments, but brings back none that have expired."""
     signer = Signer(admin.endpoints, admin.key, admin.secret, seconds_behind=-7200)
     for node in signer.at_each_node():
-        until(lambda: not node.call("kinesisvideo", "ListStreams", {}).code, "the node's clock")
+        until("the node's clock", lambda: not node.call("kinesisvideo", "ListStreams", {}).code, seconds=30)
 
     def count(name):
         return len(signer.must("kinesisvideo", "ListFragments", StreamName=name)["Fragments"])

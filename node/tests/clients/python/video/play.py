@@ -17,8 +17,8 @@ from urllib.parse import urljoin
 from xml.etree import ElementTree
 
 from support.cluster import check, equal, main, rejected
-from video.helpers import PutMedia, Video, clip, element, persisted, split
 from support.identities import root
+from video.helpers import PutMedia, Video, clip, element, persisted, split
 
 START = 1_700_000_000
 B_FRAMES = ("-bf", "3")

@@ -14,8 +14,8 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 from support.cluster import equal
-from video.helpers import PutMedia, Video, clip, persisted, split
 from support.identities import root
+from video.helpers import PutMedia, Video, clip, persisted, split
 from video.play import B_FRAMES, LARGER, Stream, cut_between_b_frames, select
 
 

@@ -19,8 +19,8 @@ from datetime import datetime, timezone
 from functools import partial
 
 from support.cluster import equal, rejected
-from video.helpers import CLUSTER, SEGMENT, PutMedia, Video, clip, element, persisted, split, tags
 from support.identities import root
+from video.helpers import CLUSTER, SEGMENT, PutMedia, Video, clip, element, persisted, split, tags
 
 START = 1_700_000_000
 invalid = partial(rejected, "InvalidArgumentException")

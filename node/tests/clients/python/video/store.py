@@ -4,8 +4,8 @@ import random
 import sys
 
 from support.cluster import equal
-from video.helpers import CLUSTER, SEGMENT, PutMedia, Video, element, persisted
 from support.identities import root
+from video.helpers import CLUSTER, SEGMENT, PutMedia, Video, element, persisted
 
 
 def header():

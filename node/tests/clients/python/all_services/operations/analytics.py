@@ -4,9 +4,9 @@ import itertools
 import time
 from dataclasses import replace
 
-from support.identities import REGION, allow, policy, root
 from all_services.operations.scenes import Scene, tags
-from support.signer import until
+from support.identities import REGION, allow, policy, root
+from support.wait import until
 
 _sequence = itertools.count(1)
 _NEED_A_RUN = ("Describe", "Snapshot", "Stop", "Rollback", "Url", "Logs", "Code")
@@ -42,7 +42,7 @@ class Analytics(Scene):
         if operation == "DiscoverInputSchema":
             owner.must("kinesis", "CreateStream", StreamName="old", ShardCount=1)
             record = {"StreamName": "old", "Data": b'{"a": 1}', "PartitionKey": "a"}
-            until(lambda: not owner.call("kinesis", "PutRecord", record).code, "the stream")
+            until("the stream", lambda: not owner.call("kinesis", "PutRecord", record).code, seconds=30)
             self.special[operation] = {"ResourceARN": f"arn:aws:kinesis:{REGION}:{self.account}:stream/old"}
         if any(word in operation for word in _NEED_A_RUN):
             self.run()
@@ -50,7 +50,7 @@ class Analytics(Scene):
     def run(self):
         for step in ("StartApplication", "UpdateApplication"):
             self.values["OperationId"] = self.do(step)["OperationId"]
-            until(self.obey, step)
+            until(step, self.obey, seconds=30)
         snapshot = self.do("ListApplicationSnapshots")["SnapshotSummaries"][0]
         self.values.update(snapshot, CurrentApplicationVersionId=2)
         job = self.heartbeat()

@@ -6,10 +6,11 @@ What exists is named `old`, and what an operation would add is named `new`.
 import json
 import time
 
-from lambda_.functions import archive
-from support.identities import REGION, allow, policy, unique
-from support.signer import model, until
 from all_services.quotas import application
+from lambda_.functions import archive
+from support.identities import REGION, allow, policy, trust, unique
+from support.signer import model
+from support.wait import until
 
 
 class Scene:
@@ -78,7 +79,7 @@ class Sqs(Scene):
         self.do("CreateQueue", QueueName="source", Attributes={"RedrivePolicy": redrive})
         if operation == "CancelMessageMoveTask":
             values.update(self.do("StartMessageMoveTask"))
-            until(lambda: self.do("ListMessageMoveTasks")["Results"][0]["Status"] == "COMPLETED", "the task's end")
+            until("the task's end", lambda: self.do("ListMessageMoveTasks")["Results"][0]["Status"] == "COMPLETED", seconds=30)
         for step in ("AddPermission", "SendMessage", "SendMessage"):
             self.do(step)
         received = self.do("ReceiveMessage", WaitTimeSeconds=20, VisibilityTimeout=3600)
@@ -159,11 +160,11 @@ class Kinesis(Scene):
         }
         self.do("CreateStream", StreamName="old", Tags={"old": "value"})
         for step in ("GetShardIterator", *self.AFTER.get(operation, ())):
-            until(self.is_active, "the stream")
+            until("the stream", self.is_active, seconds=30)
             values.setdefault("ShardIterator", self.do(step).get("ShardIterator"))
-        until(self.is_active, "the stream")
+        until("the stream", self.is_active, seconds=30)
         values["ConsumerARN"] = self.do("RegisterStreamConsumer", ConsumerName="old")["Consumer"]["ConsumerARN"]
-        until(lambda: self.do("ListStreamConsumers")["Consumers"][0]["ConsumerStatus"] == "ACTIVE", "the consumer")
+        until("the consumer", lambda: self.do("ListStreamConsumers")["Consumers"][0]["ConsumerStatus"] == "ACTIVE", seconds=30)
 
     def is_active(self):
         return self.do("DescribeStream")["StreamDescription"]["StreamStatus"] == "ACTIVE"
@@ -376,10 +377,6 @@ class Logs(Scene):
         self.do("CreateLogGroup", logGroupName="old", tags={"old": "value"})
         self.do("PutRetentionPolicy", retentionInDays=3)
         self.do("CreateLogStream", logStreamName="old")
-
-
-def trust(account):
-    return policy({"Effect": "Allow", "Action": "sts:AssumeRole", "Principal": {"AWS": account}})
 
 
 class Sts(Scene):

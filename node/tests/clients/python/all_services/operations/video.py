@@ -2,8 +2,8 @@
 
 import time
 
-from video.helpers import PutMedia, clip, persisted
 from all_services.operations.scenes import Scene
+from video.helpers import PutMedia, clip, persisted
 
 
 class Video(Scene):

@@ -1,10 +1,10 @@
 """Inputs of Flink applications."""
 
-from support.identities import Caller, unique
 from all_services.operations import rules
 from all_services.operations.analytics import Analytics
-from support.signer import until
 from all_services.settings.inputs import Inputs, full, only
+from support.identities import Caller, unique
+from support.wait import until
 
 _CONTENTS = ("TextContent", "ZipFileContent", "S3ContentLocation")
 _JAR = b"PK jar"
@@ -100,4 +100,4 @@ class AnalyticsInputs(Inputs):
         """Plays the runner until the last operation has succeeded."""
         last = self.scene.do("ListApplicationOperations")["ApplicationOperationInfoList"][0]
         self.scene.values["OperationId"] = last["OperationId"]
-        until(self.scene.obey, last["Operation"])
+        until(last["Operation"], self.scene.obey, seconds=30)

@@ -1,8 +1,8 @@
 """Inputs of Firehose."""
 
-from support.identities import REGION, allow, policy
 from all_services.operations.scenes import Firehose
 from all_services.settings.inputs import Inputs, full
+from support.identities import REGION, allow, policy
 
 KINDS = ("S3", "ExtendedS3", "HttpEndpoint", "Amazonopensearchservice")
 

@@ -1,8 +1,8 @@
 """Inputs of IAM."""
 
-from support.identities import allow, policy, unique
 from all_services.operations.scenes import Iam
 from all_services.settings.inputs import Inputs, full, only
+from support.identities import allow, policy, unique
 
 
 class IamInputs(Inputs):

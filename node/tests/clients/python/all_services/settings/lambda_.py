@@ -2,11 +2,11 @@
 
 import base64
 
+from all_services.operations.scenes import Lambda
+from all_services.settings.inputs import Inputs, full, only
 from lambda_.functions import archive
 from support.identities import REGION, Caller, unique
-from all_services.operations.scenes import Lambda
-from support.signer import until
-from all_services.settings.inputs import Inputs, full, only
+from support.wait import until
 
 _OF_STREAMS = dict.fromkeys(
     ("StartingPosition", "StartingPositionTimestamp", "BisectBatchOnFunctionError", "DestinationConfig")
@@ -64,7 +64,7 @@ class LambdaInputs(Inputs):
     def stream(self):
         owner = self.scene.owner
         owner.must("kinesis", "CreateStream", StreamName="old", ShardCount=1)
-        until(lambda: not owner.call("kinesis", "PutRecord", {"StreamName": "old", "Data": b"a", "PartitionKey": "a"}).code, "the stream")
+        until("the stream", lambda: not owner.call("kinesis", "PutRecord", {"StreamName": "old", "Data": b"a", "PartitionKey": "a"}).code, seconds=30)
         return {"EventSourceArn": self.arn("kinesis", "stream/old"), "StartingPosition": "AT_TIMESTAMP", "StartingPositionTimestamp": 1}
 
     def of_streams(self, **members):

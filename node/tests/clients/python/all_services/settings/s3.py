@@ -8,12 +8,12 @@ from types import SimpleNamespace
 from botocore import xform_name
 from botocore.exceptions import ClientError
 
+from all_services.operations.scenes import Scene, tags
+from all_services.settings.inputs import Inputs, full
 from s3.checks import on_loopback
 from support.identities import REGION, Caller, allow, policy, unique
-from all_services.operations.scenes import Scene, tags
-from support.signer import Reply, model
 from support.replies import served
-from all_services.settings.inputs import Inputs, full
+from support.signer import Reply, model
 
 _OF_CONTROL = ("ListTagsForResource", "TagResource", "UntagResource")
 # The catalogues of CRCs list their values for these bytes.

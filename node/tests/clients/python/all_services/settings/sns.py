@@ -5,9 +5,9 @@ import json
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
-from support.identities import allow, policy
 from all_services.operations.scenes import Sns
 from all_services.settings.inputs import Inputs, full, only
+from support.identities import allow, policy
 
 KEY = ec.generate_private_key(ec.SECP256R1()).private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
 APPLE = {

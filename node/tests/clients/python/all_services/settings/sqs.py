@@ -2,9 +2,9 @@
 
 import json
 
-from support.identities import allow, policy
 from all_services.operations.scenes import Sqs
 from all_services.settings.inputs import Inputs, full, only
+from support.identities import allow, policy
 
 _TRACE = "Root=1-5759e988-bd862e3fe1be46a994272793"
 _OF_FIFO = ("FifoQueue", "ContentBasedDeduplication", "DeduplicationScope", "FifoThroughputLimit")

@@ -1,8 +1,8 @@
 """Inputs of STS."""
 
-from support.identities import allow, policy
 from all_services.operations.scenes import Sts
 from all_services.settings.inputs import Inputs, full
+from support.identities import allow, policy
 
 
 class StsInputs(Inputs):

@@ -3,10 +3,10 @@
 import re
 
 from all_services.operations import rules
-from support.signer import until
 from all_services.settings.inputs import full
 from all_services.settings.table import squeezed
 from all_services.settings.values import PAGE_TOKENS, Filler, shows, structures, without_none
+from support.wait import until
 
 # A value that breaks the model's rules says nothing about the member.
 _AGAINST_THE_MODEL = re.compile("failed to satisfy constraint|validation errors? detected")
@@ -102,7 +102,7 @@ class Trial:
             replies = (self.send(read, without_none(self.inputs.scene.input(read) | members)) for read, members in reads)
             return any(shows(reply.document, name, value) for reply in replies)
 
-        until(is_shown, f"a read that shows {name} as {value!r}")
+        until(f"a read that shows {name} as {value!r}", is_shown, seconds=30)
 
     def names(self, read, given):
         """The members of a call that name the same resource in a read."""

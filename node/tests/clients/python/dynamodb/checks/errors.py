@@ -1,7 +1,7 @@
 """Errors, with the texts that programs and people know from AWS."""
 
-from support.cluster import check, equal, rejected
 from dynamodb.clients import invalid, number, text
+from support.cluster import check, equal, rejected
 
 
 @check

@@ -3,8 +3,8 @@
 import concurrent.futures
 import time
 
-from support.cluster import check, equal
 from dynamodb.clients import number, text
+from support.cluster import check, equal
 
 
 @check

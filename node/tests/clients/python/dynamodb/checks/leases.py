@@ -3,8 +3,8 @@
 import concurrent.futures
 
 from botocore.exceptions import ClientError
-from support.cluster import check, code, equal
 from dynamodb.clients import failed, number, text
+from support.cluster import check, code, equal
 
 INDEX = "LeaseOwnerToLeaseKeyIndex"
 

@@ -4,8 +4,8 @@ import concurrent.futures
 import uuid
 
 from botocore.exceptions import ClientError
-from support.cluster import check, code, equal
 from dynamodb.clients import failed, text
+from support.cluster import check, code, equal
 
 ABSENT = "attribute_not_exists(#pk)"
 SAME = "attribute_exists(#pk) AND #rvn = :rvn"

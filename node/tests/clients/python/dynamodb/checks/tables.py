@@ -1,7 +1,7 @@
 """Tables: how they come, what is kept of them, and how they go."""
 
-from support.cluster import check, equal, rejected
 from dynamodb.clients import text
+from support.cluster import check, equal, rejected
 
 
 @check

@@ -3,8 +3,8 @@
 import concurrent.futures
 
 from botocore.exceptions import ClientError
-from support.cluster import check, code, equal, rejected
 from dynamodb.clients import number, text
+from support.cluster import check, code, equal, rejected
 
 
 def count(cluster, n, table):

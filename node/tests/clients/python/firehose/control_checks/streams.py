@@ -7,7 +7,7 @@ import subprocess
 from firehose.control_checks import INVALID, NAME, check, fails, processing, processor
 from support.cluster import equal
 from support.identities import REGION, allow
-from support.signer import until
+from support.wait import until
 
 DENIED = "AccessDeniedException"
 
@@ -168,7 +168,7 @@ def command(account):
     equal(shown["Last error"], "none")
     # The new interval applies to records that are already buffered.
     account.update({"BufferingHints": {"SizeInMBs": 1, "IntervalInSeconds": 0}})
-    until(lambda: show()["Last error"] != "none", "the error of the missing bucket")
+    until("the error of the missing bucket", lambda: show()["Last error"] != "none", seconds=30)
     equal(json.loads(run("show", "orders", "--output", "json"))["Status"]["BacklogRecords"], 3)
     search = {"ClusterEndpoint": "http://writer:secret@127.0.0.1:1", "IndexName": "a", "RoleARN": account.role}
     account.update(search | {"S3Update": account.bucket}, "Amazonopensearchservice")

@@ -3,11 +3,11 @@
 import json
 
 from support.cluster import check, equal
-from support.stand_ins import until
 
 from .endpoints import to_endpoint
 from .opensearch import items, to_search
 from .streams import each, processing
+from support.wait import until
 
 
 class Log:
@@ -24,7 +24,7 @@ class Log:
         return [json.loads(event["message"]) for event in self.logs.get_log_events(**self.names)["events"]]
 
     def first(self):
-        until(self.events, f"an event in {self.names}")
+        until(f"an event in {self.names}", self.events)
         return self.events()[0]
 
 

@@ -5,8 +5,10 @@ import json
 import os
 from types import SimpleNamespace
 
+from firehose.helpers import policy
 from support.cluster import Cluster, client
-from support.stand_ins import Http, until
+from support.stand_ins import Http
+from support.wait import until
 
 ROLE = "arn:aws:iam::000000000000:role/delivery"
 AT_ONCE = {"SizeInMBs": 64, "IntervalInSeconds": 0}
@@ -96,7 +98,7 @@ class Stream:
             items[:] = [item for found in self.objects(**where) for item in parse(found)]
             return len(items) >= count
 
-        until(are_there, f"{count} items of {self.name} {where}")
+        until(f"{count} items of {self.name} {where}", are_there)
         assert len(items) == count, f"{len(items)} items instead of {count}: {items[:9]}"
         return items
 
@@ -109,10 +111,6 @@ class Stream:
         for line in lines:
             assert min(line["arrivalTimestamp"], line["attemptEndingTimestamp"]) > 1e12, line
         return {base64.b64decode(line["rawData"]): line for line in lines}
-
-
-def policy(**statement):
-    return json.dumps({"Version": "2012-10-17", "Statement": [{"Effect": "Allow", **statement}]})
 
 
 def raw(record):

@@ -10,8 +10,8 @@ from functools import partial
 
 from botocore.exceptions import ClientError
 
-from support.cluster import check, code, equal
 from iam.clients import fails, listed
+from support.cluster import check, code, equal
 from support.identities import Caller, allow, root
 
 ROUNDS = 10

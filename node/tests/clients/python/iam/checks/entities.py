@@ -3,9 +3,9 @@
 import json
 import re
 
-from support.cluster import check, equal
-from iam.clients import SEND, fails, listed, tags, trust
-from support.identities import allow, policy, unique
+from iam.clients import SEND, fails, listed
+from support.cluster import check, equal, tags
+from support.identities import allow, policy, trust, unique
 
 HOLDERS = {"User": 2048, "Group": 5120, "Role": 10240}
 

@@ -3,11 +3,11 @@
 import json
 import re
 
-from support.cluster import check, equal
-from lambda_.functions import archive
-from iam.clients import ADMINISTRATOR, SEND, fails, listed
-from support.identities import REGION, allow, deny, policy
 from all_services.operations import rules
+from iam.clients import ADMINISTRATOR, SEND, fails, listed
+from lambda_.functions import archive
+from support.cluster import check, equal
+from support.identities import REGION, allow, deny, policy
 from support.replies import API_SOURCES, DIRECTORIES, served
 
 # By the prefix of a service's actions: the policy with all of them, and the one with its reads.

@@ -2,9 +2,9 @@
 
 import json
 
-from support.cluster import check, equal
-from iam.clients import ADMINISTRATOR, SEND, fails, tags, trust
-from support.identities import allow, deny, policy, root
+from iam.clients import ADMINISTRATOR, SEND, fails
+from support.cluster import check, equal, tags
+from support.identities import allow, deny, policy, root, trust
 
 
 def denied(call, **arguments):

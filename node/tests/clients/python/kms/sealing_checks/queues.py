@@ -3,9 +3,9 @@
 import hashlib
 import json
 
+from kms.sealing_clients import secret
 from support.cluster import check, equal, none, one, receive_exactly, rejected
 from support.identities import allow, policy, unique
-from kms.sealing_clients import secret
 
 DISABLED, DENIED = "KMS.DisabledException", "KMS.AccessDeniedException"
 

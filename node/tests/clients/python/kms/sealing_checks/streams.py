@@ -1,9 +1,9 @@
 """Streams with a KMS key."""
 
 from botocore.exceptions import EventStreamError
+from kms.sealing_clients import secret
 from support.cluster import check, code, equal, rejected
 from support.identities import allow, unique
-from kms.sealing_clients import secret
 
 FIRST, DISABLED = "shardId-000000000000", "KMSDisabledException"
 

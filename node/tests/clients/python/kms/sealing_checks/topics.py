@@ -3,10 +3,10 @@
 import json
 import os
 
-from support.cluster import check, equal, none, one, receive_exactly, rejected
-from support.identities import allow, policy, unique
 from kms.sealing_clients import secret
 from sns.clients import texts, verify
+from support.cluster import check, equal, none, one, receive_exactly, rejected
+from support.identities import allow, policy, unique
 from support.stand_ins import Http
 
 RAW = {"RawMessageDelivery": "true"}

@@ -61,7 +61,3 @@ def answered(reply, status, code=None):
     found = re.search(rb"<Code>(\w+)</Code>", reply.data)
     equal((reply.status, found and found[1].decode()), (status, code), f"reply {reply.data[:300]}")
     return reply
-
-
-def tags(**values):
-    return [{"Key": key, "Value": value} for key, value in values.items()]

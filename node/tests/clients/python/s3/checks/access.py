@@ -5,8 +5,8 @@ import contextlib
 from botocore import xform_name
 from botocore.exceptions import ClientError
 
-from s3.checks import AES256, EXPIRY, HAS_STORE, on_loopback, tags
-from support.cluster import check, equal, rejected
+from s3.checks import AES256, EXPIRY, HAS_STORE, on_loopback
+from support.cluster import check, equal, rejected, tags
 from support.identities import Caller, allow, deny, policy, unique
 from support.replies import served
 

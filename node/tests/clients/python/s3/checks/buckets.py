@@ -3,9 +3,9 @@
 import os
 import uuid
 
+from s3.checks import on_loopback
 from support.admin import Admin
-from s3.checks import on_loopback, tags
-from support.cluster import check, equal, rejected
+from support.cluster import check, equal, rejected, tags
 from support.identities import Caller, unique
 
 

@@ -5,7 +5,7 @@ import json
 from s3.checks import HAS_STORE, answered, http
 from support.cluster import check, equal, rejected
 from support.identities import allow, policy, unique
-from support.signer import until
+from support.wait import until
 
 
 @check
@@ -68,7 +68,7 @@ def firehose_writes_where_a_policy_admits_it(cluster):
     }
     firehose.create_delivery_stream(DeliveryStreamName=name, ExtendedS3DestinationConfiguration=destination)
     firehose.put_record(DeliveryStreamName=name, Record={"Data": json.dumps({"group": group})})
-    until(lambda: cluster.keys(bucket), "an object")
+    until("an object", lambda: cluster.keys(bucket), seconds=30)
     equal([key.rpartition("/")[0] for key in cluster.keys(bucket)], [f"logs/{group}"])
 
 

@@ -9,8 +9,8 @@ import os
 import socket
 import urllib.parse
 
-from s3.checks import MIB, tags
-from support.cluster import check, equal, rejected
+from s3.checks import MIB
+from support.cluster import check, equal, rejected, tags
 from support.identities import allow
 
 

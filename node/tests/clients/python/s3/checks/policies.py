@@ -7,15 +7,11 @@ import os
 import boto3
 
 from s3.checks import MIB, answered, http
-from support.cluster import check, equal, rejected
+from support.cluster import check, denied, equal, rejected
 from support.identities import REGION, allow, deny, policy, unique
 
 ARN = "arn:aws:s3:::"
 BLOCKS = ("BlockPublicAcls", "IgnorePublicAcls", "BlockPublicPolicy", "RestrictPublicBuckets")
-
-
-def denied(call, **arguments):
-    return rejected("AccessDenied", call, status=403, **arguments)
 
 
 def post(s3, bucket, key, headers=None, **fields):

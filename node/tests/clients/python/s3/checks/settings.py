@@ -3,9 +3,9 @@
 import os
 from concurrent.futures import ThreadPoolExecutor
 
-from s3.checks import AES256, EXPIRY, HAS_STORE, tags
-from support.cluster import check, equal, rejected
 from lambda_.functions import archive
+from s3.checks import AES256, EXPIRY, HAS_STORE
+from support.cluster import check, equal, rejected, tags
 from support.identities import Caller, allow, deny, policy, unique
 
 ENABLED = {"VersioningConfiguration": {"Status": "Enabled"}}

@@ -13,7 +13,7 @@ from botocore.credentials import Credentials
 from s3.checks import MIB, answered, http
 from support.cluster import check, equal
 from support.identities import REGION, allow
-from support.signer import until
+from support.wait import until
 
 CHUNK_BYTES = 64 << 10
 
@@ -132,7 +132,7 @@ def a_presigned_url_allows_one_call(cluster):
         url = s3.generate_presigned_url("get_object", {"Bucket": forbidden, "Key": "secret"})
         answered(http.request("GET", url), 403, "AccessDenied")
         url = s3.generate_presigned_url("get_object", at, ExpiresIn=1)
-        until(lambda: b"Request has expired" in http.request("GET", url).data, "the end of the URL")
+        until("the end of the URL", lambda: b"Request has expired" in http.request("GET", url).data, seconds=30)
     asked = {"Origin": "https://app.example", "Access-Control-Request-Method": "PUT"}
     equal(http.request("OPTIONS", url, headers=asked).headers["Access-Control-Allow-Methods"], "PUT")
 
@@ -166,4 +166,4 @@ def a_form_is_held_to_its_policy(cluster):
     equal(cluster.keys(bucket), ["in/large", "in/small"])
     assert (cluster.read(bucket, "in/small"), cluster.read(bucket, "in/large")) == (b"data", large)
     equal(cluster.s3.head_object(Bucket=bucket, Key="in/large")["ContentType"], "image/png")
-    until(lambda: "Uploads" not in cluster.s3.list_multipart_uploads(Bucket=bucket), "the failed upload's removal")
+    until("the failed upload's removal", lambda: "Uploads" not in cluster.s3.list_multipart_uploads(Bucket=bucket), seconds=30)

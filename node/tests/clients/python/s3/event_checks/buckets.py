@@ -7,8 +7,8 @@ from concurrent.futures import ThreadPoolExecutor
 import urllib3
 from botocore.exceptions import ClientError
 
-from support.cluster import check, equal, one, rejected
 from s3.event_clients import S3, record_in, rule
+from support.cluster import check, equal, one, rejected
 from support.identities import allow, policy
 
 ALL = "ObjectCreated:* ObjectRemoved:* ObjectTagging:*"

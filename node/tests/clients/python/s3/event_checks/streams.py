@@ -2,8 +2,8 @@
 
 import json
 
-from support.cluster import check, equal, one, receive, rejected
 from s3.event_clients import record_in, rule
+from support.cluster import check, equal, one, receive, rejected
 from support.identities import allow, policy, unique
 
 

@@ -9,7 +9,7 @@ from cryptography.hazmat.primitives.asymmetric.utils import encode_dss_signature
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 from sns.clients import wrong
-from support.stand_ins import until
+from support.wait import until
 
 _KEY = ec.generate_private_key(ec.SECP256R1())
 _DEVICE = "0a1b2c3d" * 8
@@ -44,7 +44,7 @@ def an_app_of_apple_gets_a_signed_request(cluster):
 
     cluster.apns.answer = lambda _: (410, b'{"reason":"Unregistered"}')
     sns.publish(TargetArn=device, Message="to nobody")
-    until(lambda: not is_enabled(sns, device), "the endpoint is switched off")
+    until("the endpoint is switched off", lambda: not is_enabled(sns, device))
 
 
 def is_enabled(sns, device):

@@ -5,8 +5,8 @@ import re
 import urllib.request
 from email import message_from_string, policy
 
-from support.cluster import check, client, equal
 from sns.clients import wrong
+from support.cluster import check, client, equal
 
 
 @check

@@ -2,8 +2,8 @@
 
 import json
 
-from support.cluster import check, equal, none, receive_exactly, rejected
 from sns.clients import texts, wrong
+from support.cluster import check, equal, none, receive_exactly, rejected
 
 
 @check

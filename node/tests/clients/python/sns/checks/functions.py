@@ -2,9 +2,9 @@
 
 import json
 
+from sns.clients import verify
 from support.admin import Admin
 from support.cluster import check, equal, one
-from sns.clients import verify
 
 
 @check

@@ -8,7 +8,7 @@ from support.cluster import check, equal, one, receive_exactly, rejected
 from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 from sns.clients import pages, texts, wrong
-from support.stand_ins import until
+from support.wait import until
 
 _KEY = rsa.generate_private_key(65537, 2048).private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
 
@@ -68,7 +68,7 @@ def a_topic_reaches_all_devices(cluster):
     sns.publish(TopicArn=topic, Message="to all")
     for n in range(5):
         equal(json.loads(push(cluster, f"device-{n}").body)["message"]["data"], {"default": "to all"}, "data")
-    until(lambda: not is_enabled(sns, devices[3]), "the endpoint is switched off")
+    until("the endpoint is switched off", lambda: not is_enabled(sns, devices[3]))
     text = rejected("EndpointDisabled", sns.publish, TargetArn=devices[3], Message="m")
     equal(text, "Endpoint is disabled", "message")
 

@@ -1,7 +1,7 @@
 """Push platforms whose services Millrace cannot reach."""
 
-from support.cluster import check, equal, rejected
 from sns.clients import wrong
+from support.cluster import check, equal, rejected
 
 
 @check

@@ -5,8 +5,8 @@ import hashlib
 import json
 import re
 
-from support.cluster import check, client, equal, none, one, receive_exactly, rejected
 from sns.clients import texts, verify, wrong
+from support.cluster import check, client, equal, none, one, receive_exactly, rejected
 
 ATTRIBUTES = {
     "city": {"DataType": "String", "StringValue": "Zürich"},

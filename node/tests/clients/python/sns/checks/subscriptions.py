@@ -3,8 +3,8 @@
 import json
 import urllib.request
 
-from support.cluster import check, client, equal, one, receive_exactly, rejected
 from sns.clients import pages, texts, wrong
+from support.cluster import check, client, equal, one, receive_exactly, rejected
 
 # Who has a topic there can list no others: the pages are this check's own.
 LONELY = "302030203020"

@@ -4,7 +4,7 @@ import json
 import random
 
 from support.cluster import check, client, equal, rejected
-from support.stand_ins import until
+from support.wait import until
 
 
 @check
@@ -34,7 +34,7 @@ def who_opts_out_gets_nothing(cluster):
     cluster.http.answers["/sms"] = answer
     sns.publish(PhoneNumber=phone, Message="unwanted")
     next_text(cluster, phone)
-    until(lambda: is_opted_out(sns, phone), "the number is opted out")
+    until("the number is opted out", lambda: is_opted_out(sns, phone))
     assert phone in sns.list_phone_numbers_opted_out()["phoneNumbers"]
     gone.remove(phone)
     sns.publish(PhoneNumber=phone, Message="still unwanted")

@@ -2,8 +2,8 @@
 
 import json
 
-from support.cluster import check, client, equal, rejected
 from sns.clients import pages, wrong
+from support.cluster import check, client, equal, rejected
 
 # Who has a topic there can list no others: the pages are this check's own.
 LONELY = "301030103010"

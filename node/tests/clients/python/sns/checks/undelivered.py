@@ -2,8 +2,8 @@
 
 import json
 
-from support.cluster import check, equal, one, receive_exactly
 from sns.clients import texts, verify, wrong
+from support.cluster import check, equal, one, receive_exactly
 
 
 @check

@@ -1,8 +1,8 @@
 """Batches: ten entries, each with a fate of its own."""
 
 from sqs.checks.messages import ATTRIBUTES
-from support.cluster import check, equal, invalid, none, receive_exactly, rejected
 from sqs.digest import digest
+from support.cluster import check, equal, invalid, none, receive_exactly, rejected
 
 ERROR = "AWS.SimpleQueueService."
 

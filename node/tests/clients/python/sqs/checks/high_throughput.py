@@ -3,7 +3,7 @@
 import collections
 import json
 
-from support.cluster import check, equal, none, receive_exactly
+from support.cluster import check, equal, none, queue_arn, receive_exactly
 
 GROUPS = [f"customer-{number}" for number in range(12)]
 
@@ -23,10 +23,6 @@ def _batch(sqs, url, pairs):
     assert "Failed" not in reply, reply["Failed"]
     equal([done["Id"] for done in reply["Successful"]], [entry["Id"] for entry in entries], "ids")
     return {pairs[int(done["Id"])][1]: done for done in reply["Successful"]}
-
-
-def _arn(sqs, url):
-    return sqs.get_queue_attributes(QueueUrl=url, AttributeNames=["QueueArn"])["Attributes"]["QueueArn"]
 
 
 def _look_at(sqs, url, count):
@@ -115,7 +111,7 @@ def dead_letters_keep_their_order(cluster):
     """from a queue of high throughput to another one and back: each group has its order there, too"""
     sqs = cluster.node(0)
     dead = _queue(cluster, "dead")
-    policy = json.dumps({"deadLetterTargetArn": _arn(sqs, dead), "maxReceiveCount": 1})
+    policy = json.dumps({"deadLetterTargetArn": queue_arn(sqs, dead), "maxReceiveCount": 1})
     url = _queue(cluster, "dying", RedrivePolicy=policy)
     groups = GROUPS[:5]
     for turn in range(2):
@@ -128,7 +124,7 @@ def dead_letters_keep_their_order(cluster):
     for message in found:
         bodies[message["Attributes"]["MessageGroupId"]].append(message["Body"])
     equal(dict(bodies), expected, "dead letters")
-    sqs.start_message_move_task(SourceArn=_arn(sqs, dead))
+    sqs.start_message_move_task(SourceArn=queue_arn(sqs, dead))
     back = _take_all(cluster, url, 10)
     equal({group: [body for body, _ in back[group]] for group in groups}, expected, "what came back")
 
@@ -145,7 +141,7 @@ def _set_scope(cluster, url, scope, limit):
     cluster.node(0).set_queue_attributes(QueueUrl=url, Attributes={"DeduplicationScope": scope, "FifoThroughputLimit": limit})
     # A node that answers this has the change.
     for node in cluster.nodes:
-        _arn(node, url)
+        queue_arn(node, url)
 
 
 @check

@@ -4,8 +4,8 @@ import hashlib
 import time
 import uuid
 
-from support.cluster import check, equal, invalid, one, receive, rejected
 from sqs.digest import digest
+from support.cluster import check, equal, invalid, one, receive, rejected
 
 ATTRIBUTES = {
     "text": {"DataType": "String", "StringValue": "grün & <tag>"},

@@ -4,20 +4,15 @@ import base64
 import json
 import time
 
-from support.cluster import check, equal, invalid, none, one, receive_exactly, rejected
+from support.cluster import check, equal, invalid, none, one, queue_arn, receive_exactly, rejected
 
 LIMIT_S = 60
-
-
-def _arn(cluster, url):
-    attributes = cluster.node(0).get_queue_attributes(QueueUrl=url, AttributeNames=["QueueArn"])
-    return attributes["Attributes"]["QueueArn"]
 
 
 def _pair(cluster, stem, fifo=False, **attributes):
     """A queue, the one for its dead letters, and that one's ARN. One receive makes a dead letter."""
     dead = cluster.queue(f"{stem}-dead", fifo)
-    arn = _arn(cluster, dead)
+    arn = queue_arn(cluster.node(0), dead)
     policy = json.dumps({"deadLetterTargetArn": arn, "maxReceiveCount": 1})
     return cluster.queue(stem, fifo, RedrivePolicy=policy, **attributes), dead, arn
 
@@ -87,11 +82,11 @@ def dead_letters_go_elsewhere(cluster):
     cluster.node(0).send_message(QueueUrl=dead, MessageBody="sent", MessageAttributes=colour)
     sqs = cluster.node(1)
     sqs.start_message_move_task(
-        SourceArn=arn, DestinationArn=_arn(cluster, other), MaxNumberOfMessagesPerSecond=500
+        SourceArn=arn, DestinationArn=queue_arn(cluster.node(0), other), MaxNumberOfMessagesPerSecond=500
     )
     task = _ended(cluster, arn)
     equal([task["Status"], task["ApproximateNumberOfMessagesMoved"]], ["COMPLETED", 2], "task")
-    equal(task["DestinationArn"], _arn(cluster, other), "destination")
+    equal(task["DestinationArn"], queue_arn(cluster.node(0), other), "destination")
     equal(task["MaxNumberOfMessagesPerSecond"], 500, "rate")
     moved = receive_exactly(sqs, other, 2, MessageAttributeNames=["All"])
     equal(
@@ -138,7 +133,7 @@ def a_task_can_be_slow_and_be_cancelled(cluster):
     other = cluster.queue("slow-other")
     for n in range(10):
         sqs.send_message(QueueUrl=dead, MessageBody=str(n))
-    arguments = {"SourceArn": arn, "DestinationArn": _arn(cluster, other)}
+    arguments = {"SourceArn": arn, "DestinationArn": queue_arn(cluster.node(0), other)}
     handle = sqs.start_message_move_task(MaxNumberOfMessagesPerSecond=1, **arguments)["TaskHandle"]
     message = invalid(cluster.node(1).start_message_move_task, **arguments)
     assert "already a task running" in message, message
@@ -190,11 +185,11 @@ def what_cannot_be_moved(cluster):
     message = rejected(missing[0], start, status=missing[1], SourceArn=arn, DestinationArn=absent)
     assert "DestinationArn" in message, message
     rejected(missing[0], sqs.list_message_move_tasks, status=missing[1], SourceArn=absent)
-    message = invalid(start, SourceArn=_arn(cluster, source))
+    message = invalid(start, SourceArn=queue_arn(cluster.node(0), source))
     equal(message, "Source queue must be configured as a Dead Letter Queue.", "message")
     invalid(start, SourceArn=arn, DestinationArn=arn)
     fifo = cluster.queue("rejected", fifo=True)
-    invalid(start, SourceArn=arn, DestinationArn=_arn(cluster, fifo))
+    invalid(start, SourceArn=arn, DestinationArn=queue_arn(cluster.node(0), fifo))
     invalid(start, SourceArn=arn, MaxNumberOfMessagesPerSecond=501)
     invalid(sqs.cancel_message_move_task, TaskHandle="nonsense")
     document = {"taskId": "01234567-89ab-4def-8123-456789abcdef", "sourceArn": arn}

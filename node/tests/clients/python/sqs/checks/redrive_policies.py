@@ -2,11 +2,7 @@
 
 import json
 
-from support.cluster import check, equal, invalid, rejected
-
-
-def _arn(sqs, url):
-    return sqs.get_queue_attributes(QueueUrl=url, AttributeNames=["QueueArn"])["Attributes"]["QueueArn"]
+from support.cluster import check, equal, invalid, queue_arn, rejected
 
 
 def _policy(target, count=3):
@@ -26,7 +22,7 @@ def _shown(sqs, url, name):
 def redrive_policy(cluster):
     """takes the count as a number or text and shows a number, and is cleared by an empty value"""
     sqs = cluster.node(0)
-    target = _arn(sqs, cluster.queue("dead"))
+    target = queue_arn(sqs, cluster.queue("dead"))
     url = cluster.queue("source", RedrivePolicy=_policy(target, 5))
     equal(_shown(cluster.node(1), url, "RedrivePolicy"), _policy(target, 5), "policy")
     _set(cluster.node(1), url, RedrivePolicy=_policy(target, "1000"))
@@ -43,8 +39,8 @@ def redrive_policy(cluster):
 def dead_letter_targets(cluster):
     """exist, belong to the same account and region, and are FIFO if and only if the source is"""
     sqs = cluster.node(1)
-    url, target = cluster.queue("source"), _arn(sqs, cluster.queue("dead"))
-    fifo = _arn(sqs, cluster.queue("dead", fifo=True))
+    url, target = cluster.queue("source"), queue_arn(sqs, cluster.queue("dead"))
+    fifo = queue_arn(sqs, cluster.queue("dead", fifo=True))
     bad = {
         target + "x": "Dead letter target does not exist.",
         target.replace("000000000000", "111111111111"): "Dead-letter target owner should be same as the source.",
@@ -69,11 +65,11 @@ def redrive_allow_policy(cluster):
     """a queue for dead letters admits all, none, or up to ten"""
     sqs = cluster.node(2)
     dead = cluster.queue("dead", RedriveAllowPolicy='{"redrivePermission": "denyAll"}')
-    target, url = _arn(sqs, dead), cluster.queue("source")
+    target, url = queue_arn(sqs, dead), cluster.queue("source")
     policy = {"RedrivePolicy": _policy(target)}
     invalid(sqs.set_queue_attributes, QueueUrl=url, Attributes=policy)
     invalid(sqs.create_queue, QueueName=cluster.name("never"), Attributes=policy)
-    some = {"redrivePermission": "byQueue", "sourceQueueArns": [_arn(sqs, url)]}
+    some = {"redrivePermission": "byQueue", "sourceQueueArns": [queue_arn(sqs, url)]}
     _set(cluster.node(0), dead, RedriveAllowPolicy=json.dumps(some))
     equal(json.loads(_shown(cluster.node(1), dead, "RedriveAllowPolicy")), some, "policy")
     _set(cluster.node(1), url, **policy)
@@ -96,7 +92,7 @@ def redrive_allow_policy(cluster):
 def dead_letter_sources(cluster):
     """the queues whose dead letters go to a queue, in pages, as policies and queues come and go"""
     dead = cluster.queue("dead")
-    target = _arn(cluster.node(0), dead)
+    target = queue_arn(cluster.node(0), dead)
     reply = cluster.node(1).list_dead_letter_source_queues(QueueUrl=dead)
     equal(reply["queueUrls"], [], "sources of a new queue")
     names = []
@@ -123,5 +119,5 @@ def dead_letter_sources(cluster):
     base = dead.rsplit("/", 1)[0]
     _set(cluster.node(2), f"{base}/{names[0]}", RedrivePolicy="")
     cluster.node(0).delete_queue(QueueUrl=f"{base}/{names[1]}")
-    _set(cluster.node(1), f"{base}/{names[2]}", RedrivePolicy=_policy(_arn(cluster.node(1), other)))
+    _set(cluster.node(1), f"{base}/{names[2]}", RedrivePolicy=_policy(queue_arn(cluster.node(1), other)))
     equal(listed(1), (names[3:], None), "sources")
