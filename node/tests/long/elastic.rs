@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 use aws_sdk_sqs::Client;
 use futures::StreamExt;
 use harness::traffic::{
-    ATTEMPT_LIMIT, CALL_LIMIT, Queue, Traffic, VISIBILITY, progress, violations,
+    ATTEMPT_LIMIT, CALL_LIMIT, Queue, Traffic, VISIBILITY, failed_sends, progress, violations,
 };
 use harness::{Balancer, Cluster, Load, client_within, poll};
 use serde_json::Value;
@@ -79,7 +79,7 @@ async fn a_node_joins_and_another_leaves_under_load() {
 
     for (traffic, queue) in traffic.into_iter().zip([&queues[0], &queues[4]]) {
         let history = traffic.drain().await;
-        let failed = history.sends.iter().filter(|send| send.acknowledged.is_none()).count();
+        let failed = failed_sends(&history);
         assert_eq!(failed, 0, "{}: of {} sends", queue.name, history.sends.len());
         assert_eq!(violations(&history), Vec::<String>::new(), "{}", queue.name);
     }

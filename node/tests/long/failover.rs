@@ -2,7 +2,7 @@
 //! go through a load balancer that also loses replies.
 
 use harness::traffic::{
-    ATTEMPT_LIMIT, CALL_LIMIT, Queue, Traffic, VISIBILITY, progress, violations,
+    ATTEMPT_LIMIT, CALL_LIMIT, Queue, Traffic, VISIBILITY, failed_sends, progress, violations,
 };
 use harness::{Balancer, Cluster, FAILOVER, Load, client_within};
 
@@ -38,7 +38,7 @@ async fn leaders_die_under_load() {
     let mut found = Vec::new();
     for (traffic, queue) in traffic.into_iter().zip(&queues) {
         let history = traffic.drain().await;
-        let unknown = history.sends.iter().filter(|send| send.acknowledged.is_none()).count();
+        let unknown = failed_sends(&history);
         eprintln!(
             "{}: {} sends, of these {unknown} of unknown fate, {} deliveries, {} deletes",
             queue.name,

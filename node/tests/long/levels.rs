@@ -7,7 +7,8 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use harness::traffic::{
-    ATTEMPT_LIMIT, CALL_LIMIT, History, Queue, Traffic, VISIBILITY, progress, violations,
+    ATTEMPT_LIMIT, CALL_LIMIT, Facts, Queue, Traffic, VISIBILITY, failed_sends, progress,
+    violations,
 };
 use harness::{Balancer, Cluster, Load, Ports, Release, client_within, millrace_command, poll};
 use raft::feature_level::Level;
@@ -139,8 +140,8 @@ fn this_version_rejects(cluster: &mut Cluster, node: usize) {
 }
 
 /// No send failed beyond the SDK's retries, and no guarantee was broken.
-fn is_served_well(history: &History, queue: &Queue) {
-    let failed = history.sends.iter().filter(|send| send.acknowledged.is_none()).count();
+fn is_served_well(history: &Facts, queue: &Queue) {
+    let failed = failed_sends(history);
     eprintln!(
         "{}: {} sends, {failed} failed beyond the SDK's retries, {} deliveries",
         queue.name,

@@ -6,8 +6,8 @@ use std::time::Duration;
 use aws_sdk_sqs::Client;
 use aws_sdk_sqs::types::QueueAttributeName as Attribute;
 use aws_sdk_sqs::types::{DeleteMessageBatchRequestEntry, Message, MessageSystemAttributeName};
+use sim_tests::services::sqs::rules::unreceived;
 
-use super::history::{Acknowledged, History, Send};
 use super::recorder::Recorder;
 
 /// A queue under test.
@@ -49,12 +49,9 @@ pub async fn send(
 ) {
     let group = queue.is_fifo().then_some(group);
     let call = client.send_message().queue_url(&queue.url).message_body(&body);
+    let began = recorder.now();
     let reply = call.set_message_group_id(group.clone()).send().await;
-    let acknowledged = reply.ok().map(|reply| Acknowledged {
-        message_id: reply.message_id.unwrap_or_default(),
-        sequence: reply.sequence_number.and_then(|number| number.parse().ok()),
-    });
-    recorder.sent(Send { body, group, acknowledged });
+    recorder.sent(body, group, began, reply.as_ref().ok());
 }
 
 /// Receives once and deletes what came, one by one or as a batch.
@@ -69,7 +66,7 @@ pub(super) async fn receive_once(client: &Client, queue: &Queue, recorder: &Reco
     // A failed receive is the SDK's last word; the next turn tries anew.
     let Ok(reply) = receive.send().await else { return };
     let messages = reply.messages.unwrap_or_default();
-    recorder.received(call, began, &messages);
+    recorder.received(began, &messages);
     if call.is_multiple_of(2) {
         delete_batch(client, queue, recorder, &messages).await;
     } else {
@@ -115,7 +112,8 @@ pub(super) async fn is_empty(
     queue: &Queue,
     recorder: &Recorder,
 ) -> Result<(), String> {
-    let missing = missing(&recorder.history());
+    let history = recorder.history();
+    let missing = unreceived(&history);
     if let Some(one) = missing.first() {
         return Err(format!("{} messages have not come, such as {one:?}", missing.len()));
     }
@@ -134,11 +132,4 @@ pub(super) async fn is_empty(
     let none_left =
         counts.iter().all(|name| attributes.get(name).is_some_and(|count| count == "0"));
     if none_left { Ok(()) } else { Err(format!("the queue says {attributes:?}")) }
-}
-
-/// Bodies that were acknowledged and not received.
-pub(super) fn missing(history: &History) -> Vec<String> {
-    let received: BTreeSet<&str> = history.deliveries.iter().map(|d| d.body.as_str()).collect();
-    let sends = history.sends.iter().filter(|send| send.acknowledged.is_some());
-    sends.map(|send| send.body.clone()).filter(|body| !received.contains(body.as_str())).collect()
 }

@@ -1,11 +1,10 @@
 //! Producers and consumers of one queue, as applications write them: they retry by their SDK only,
 //! and go on with the next message when a call fails for good.
 //!
-//! Everything they see is recorded and checked afterwards. `checks` holds the rules.
+//! Everything they see is recorded and checked afterwards. The history and the rules are those of
+//! the simulation, in `sim-tests`.
 
 mod calls;
-mod checks;
-mod history;
 mod recorder;
 
 use std::sync::Arc;
@@ -13,13 +12,15 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
 use aws_sdk_sqs::Client;
+pub use sim_tests::services::sqs::facts::Facts;
+use sim_tests::services::sqs::facts::Fate;
+use sim_tests::services::sqs::rules::unreceived;
+pub use sim_tests::services::sqs::rules::violations;
 use tokio::task::JoinSet;
 use tokio::time::{MissedTickBehavior, interval, timeout};
 use tokio_util::sync::CancellationToken;
 
 pub use self::calls::{Queue, send};
-pub use self::checks::violations;
-pub use self::history::History;
 pub use self::recorder::Recorder;
 
 /// Longer than a client's call, so that a reply never arrives after its messages' timeout.
@@ -88,7 +89,7 @@ impl Traffic {
     }
 
     /// Stops the producers, lets the consumers empty the queue, and returns all that was seen.
-    pub async fn drain(mut self) -> History {
+    pub async fn drain(mut self) -> Facts {
         self.stop_sending.cancel();
         join(&mut self.producers).await;
         let emptied = await_empty(&self.client, &self.queue, &self.recorder).await;
@@ -99,7 +100,7 @@ impl Traffic {
             eprintln!("{} did not become empty: {left}", self.name);
             let history = self.recorder.history();
             assert!(
-                !calls::missing(&history).is_empty(),
+                !unreceived(&history).is_empty(),
                 "{}: every message came, yet {left}",
                 self.name
             );
@@ -107,6 +108,11 @@ impl Traffic {
         }
         self.recorder.history()
     }
+}
+
+/// Counts the sends that failed after all of the SDK's retries.
+pub fn failed_sends(history: &Facts) -> usize {
+    history.sends.iter().filter(|send| send.fate != Fate::Done).count()
 }
 
 /// Waits until every queue has acknowledged some more sends.
@@ -159,7 +165,7 @@ async fn consume(
 }
 
 /// Receives and deletes with one consumer until nothing is left.
-pub async fn receive_all(client: &Client, queue: &Queue, recorder: Recorder) -> History {
+pub async fn receive_all(client: &Client, queue: &Queue, recorder: Recorder) -> Facts {
     let mut empty = Err("never looked".to_owned());
     let began = Instant::now();
     let mut call = 0;

@@ -1,26 +1,40 @@
-//! Writes down what clients see, while they see it.
+//! Records what clients see, in the form that the simulation's rules read.
+//!
+//! All times come from the clock of the test process. The end of a call is read under the lock, so
+//! each list is in the order in which the calls ended.
 
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
+use aws_sdk_sqs::operation::send_message::SendMessageOutput;
 use aws_sdk_sqs::types::Message;
-use aws_sdk_sqs::types::MessageSystemAttributeName::MessageGroupId;
+use aws_sdk_sqs::types::MessageSystemAttributeName::{ApproximateReceiveCount, MessageGroupId};
 use parking_lot::Mutex;
+use sim_tests::services::sqs::facts::{Delete, Delivery, Facts, Fate, Send, Span};
 use tokio::sync::watch;
 
-use super::history::{Delete, Delivery, History, Send};
+/// The default of SQS. No message expires during a test.
+const RETENTION: Duration = Duration::from_secs(345_600);
 
 /// Collects the history of one queue from many clients.
 pub struct Recorder {
     start: Instant,
-    history: Mutex<History>,
+    calls: AtomicUsize,
+    history: Mutex<Facts>,
     acknowledged: watch::Sender<usize>,
 }
 
 impl Recorder {
     /// An empty history of a queue with this visibility timeout.
     pub fn new(visibility: Duration) -> Self {
-        let history = Mutex::new(History { visibility, ..History::default() });
-        Self { start: Instant::now(), history, acknowledged: watch::Sender::new(0) }
+        let mut history = Facts::default();
+        (history.visibility, history.retention) = (Span::of(visibility), Span::of(RETENTION));
+        Self {
+            start: Instant::now(),
+            calls: AtomicUsize::new(0),
+            history: Mutex::new(history),
+            acknowledged: watch::Sender::new(0),
+        }
     }
 
     /// The time on the history's clock.
@@ -28,35 +42,66 @@ impl Recorder {
         self.start.elapsed()
     }
 
-    /// A send has ended.
-    pub(super) fn sent(&self, send: Send) {
-        let counts = usize::from(send.acknowledged.is_some());
-        self.history.lock().sends.push(send);
-        self.acknowledged.send_modify(|n| *n += counts);
+    fn next_call(&self) -> usize {
+        self.calls.fetch_add(1, Ordering::Relaxed)
     }
 
-    /// The call of that number, begun then, has just received these messages.
-    pub(super) fn received(&self, call: usize, began: Duration, messages: &[Message]) {
+    /// Records a send that has just ended. It has no reply if it failed after all retries.
+    pub(super) fn sent(
+        &self,
+        body: String,
+        group: Option<String>,
+        began: Duration,
+        reply: Option<&SendMessageOutput>,
+    ) {
         let mut history = self.history.lock();
-        let ended = self.now();
-        let text = |field: Option<&str>| field.unwrap_or("(absent)").to_owned();
-        history.deliveries.extend(messages.iter().map(|message| Delivery {
-            body: text(message.body()),
-            message_id: text(message.message_id()),
-            call,
+        history.sends.push(Send {
+            call: self.next_call(),
+            body,
+            group,
+            deduplication: None,
+            delay: None,
             began,
-            ended,
-            group: message.attributes().and_then(|all| all.get(&MessageGroupId)).cloned(),
-        }));
+            ended: self.now(),
+            fate: fate(reply.is_some()),
+            message_id: reply.and_then(|reply| reply.message_id.clone()).unwrap_or_default(),
+            sequence: reply.and_then(|reply| reply.sequence_number()?.parse().ok()),
+        });
+        self.acknowledged.send_modify(|n| *n += usize::from(reply.is_some()));
     }
 
-    /// A delete that began then has just ended.
+    /// Records the messages of a receive that has just ended.
+    pub(super) fn received(&self, began: Duration, messages: &[Message]) {
+        let mut history = self.history.lock();
+        let (call, ended, visibility) = (self.next_call(), self.now(), history.visibility);
+        let text = |field: Option<&str>| field.unwrap_or("(absent)").to_owned();
+        for message in messages {
+            let attribute = |name| message.attributes()?.get(&name);
+            let count = attribute(ApproximateReceiveCount).and_then(|count| count.parse().ok());
+            history.deliveries.push(Delivery {
+                call,
+                body: text(message.body()),
+                message_id: text(message.message_id()),
+                receipt: text(message.receipt_handle()),
+                group: attribute(MessageGroupId).cloned(),
+                count: count.expect("the receive asked for all attributes"),
+                began,
+                ended,
+                visibility,
+                attempt: None,
+            });
+        }
+    }
+
+    /// Records a delete that has just ended.
     pub(super) fn deleted(&self, message_id: &str, began: Duration, success: bool) {
-        let acknowledged = success.then(|| self.now());
-        self.history.lock().deletes.push(Delete {
+        let mut history = self.history.lock();
+        history.deletes.push(Delete {
+            call: self.next_call(),
             message_id: message_id.to_owned(),
             began,
-            acknowledged,
+            ended: self.now(),
+            fate: fate(success),
         });
     }
 
@@ -73,7 +118,12 @@ impl Recorder {
     }
 
     /// What was seen so far.
-    pub fn history(&self) -> History {
+    pub fn history(&self) -> Facts {
         self.history.lock().clone()
     }
+}
+
+/// A failed call may still have taken effect, in one of the SDK's attempts.
+fn fate(success: bool) -> Fate {
+    if success { Fate::Done } else { Fate::Unknown }
 }

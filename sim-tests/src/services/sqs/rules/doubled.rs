@@ -53,6 +53,14 @@ mod tests {
     }
 
     #[test]
+    fn a_send_of_unknown_fate_was_stored_twice() {
+        let mut facts = story::unknown("a");
+        story::delivered(&mut facts, 0..1, &["a", "a"]);
+        facts.deliveries[1].message_id = "id-again".to_owned();
+        assert_eq!(found(check, &facts).len(), 1);
+    }
+
+    #[test]
     fn the_sender_was_told_another_id() {
         let mut facts = story::sent(&[("a", "g", 1)]);
         facts.sends[0].message_id = "id-told".to_owned();

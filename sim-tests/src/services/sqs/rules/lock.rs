@@ -18,6 +18,20 @@ use crate::services::sqs::facts::{Delivery, Facts, Fate};
 const SHORT_RETENTION: Duration = Duration::from_secs(3_600);
 
 pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
+    find(facts, allowance, |holder, delivery| holder.ended < delivery.began)
+}
+
+/// Also compares receives that overlap. Consumers must not change visibility timeouts.
+pub(super) fn check_overlapping(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
+    find(facts, allowance, |_, _| true)
+}
+
+/// `precedes` says whether a delivery whose reply came first counts as the earlier one.
+fn find(
+    facts: &Facts,
+    allowance: &Allowance,
+    precedes: fn(&Delivery, &Delivery) -> bool,
+) -> Vec<Finding> {
     let standard = facts.sends.iter().all(|send| send.sequence.is_none());
     if standard || !facts.purges.is_empty() || facts.retention.min < SHORT_RETENTION {
         // Groups of standard queues lock nothing; what a purge or its age took away, neither.
@@ -45,7 +59,7 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
         let earlier = groups.entry(group).or_default();
         let holder = earlier.iter().find(|holder| {
             holder.call != delivery.call
-                && holder.ended < delivery.began
+                && precedes(holder, delivery)
                 && matches!((place(holder), place(delivery)), (Some(first), Some(then)) if first < then)
                 && surely_locked(holder, delivery.ended)
         });
@@ -66,7 +80,7 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
 #[cfg(test)]
 mod tests {
     use super::super::story::{self, found};
-    use super::{Facts, check};
+    use super::{Facts, check, check_overlapping};
 
     fn two() -> Facts {
         let mut facts = story::sent(&[("a", "g", 1), ("b", "g", 2)]);
@@ -80,6 +94,13 @@ mod tests {
         story::delivered(&mut facts, 30..40, &["b"]);
         story::deleted(&mut facts, "a", 50..60);
         assert_eq!(found(check, &facts).len(), 1);
+    }
+
+    #[test]
+    fn overlapping_receives_count_only_on_request() {
+        let mut facts = two();
+        story::delivered(&mut facts, 15..40, &["b"]);
+        assert_eq!((found(check, &facts).len(), found(check_overlapping, &facts).len()), (0, 1));
     }
 
     #[test]

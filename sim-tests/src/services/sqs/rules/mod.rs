@@ -21,6 +21,7 @@ mod lock;
 mod lost;
 mod moved;
 mod order;
+mod plain_traffic;
 mod purged;
 mod register;
 mod rejected;
@@ -36,6 +37,7 @@ mod woken;
 
 pub(crate) use dead_letters::{DEAD, out_of_order};
 pub(crate) use moved::MOVED;
+pub use plain_traffic::{unreceived, violations};
 pub(crate) use woken::SETTLED_AFTER;
 
 /// A rule of what clients saw of one queue. Each violation is a sentence and the numbers of the
