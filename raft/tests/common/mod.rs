@@ -4,3 +4,5 @@
 
 pub(crate) mod applied;
 pub(crate) mod cipher;
+pub(crate) mod random;
+pub(crate) mod workers;

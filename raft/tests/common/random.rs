@@ -1,7 +1,9 @@
-//! The random number generator of the randomised state machine tests.
+//! The random number generator of the engine's tests. The tests of `raft-wal` include it too.
 //!
 //! A failing test names its seed. A library could change its algorithm in an update, and the seed
 //! would then give other commands. This small generator keeps every seed repeatable.
+
+#![allow(dead_code, reason = "each test program uses a part")]
 
 /// A splitmix64 generator. The field is its state, which starts as the seed.
 pub(crate) struct Random(pub(crate) u64);

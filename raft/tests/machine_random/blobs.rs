@@ -14,9 +14,9 @@ use raft::machine::{Delta, Machine, MachineKind, Row};
 use raft::store::{BlobOptions, BlobStore, MemoryStore, Store};
 use raft::types::GroupId;
 
+use crate::common::random::Random;
 use crate::machine_random::SEEDS;
 use crate::machine_random::queue_history::History;
-use crate::machine_random::random::Random;
 use crate::machine_random::rows::{counted_bytes, told};
 
 const GROUP: GroupId = GroupId(7);

@@ -21,7 +21,7 @@ use raft::command::cluster::{
 };
 use raft::command::move_tasks::{CancelMoveTask, MovePart, ReportMoveTask, StartMoveTask};
 
-use crate::machine_random::random::Random;
+use crate::common::random::Random;
 
 pub(crate) struct History {
     random: Random,

@@ -12,7 +12,7 @@ use raft::command::items::{
 };
 use raft::machine::Reply;
 
-use crate::machine_random::random::Random;
+use crate::common::random::Random;
 
 /// A generator of batches, which adapts to the machine's replies.
 pub(crate) struct History {

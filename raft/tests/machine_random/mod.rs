@@ -13,7 +13,6 @@ mod items_history;
 mod model;
 mod parts;
 mod queue_history;
-mod random;
 mod rows;
 mod rules;
 mod shard_history;

@@ -12,7 +12,7 @@ use raft::command::catalog::ResourceType;
 use raft::machine::Reply;
 use raft::machine::{Delta, Machine, MachineKind, RowValue};
 
-use crate::machine_random::random::Random;
+use crate::common::random::Random;
 use crate::machine_random::{
     SEEDS, catalog_history, items_history, queue_history, shard_history, topic_history,
 };

@@ -14,8 +14,8 @@ use raft::command::queue::{
 };
 use raft::machine::{Machine, MachineKind};
 
+use crate::common::random::Random;
 use crate::machine_random::SEEDS;
-use crate::machine_random::random::Random;
 
 /// How long consumers hold a message.
 const VISIBILITY_MS: u64 = 1_000;

@@ -12,7 +12,7 @@ use raft::command::shard::{
 use raft::command::{Batch, set_level};
 use raft::feature_level::Level;
 
-use crate::machine_random::random::Random;
+use crate::common::random::Random;
 
 /// A generator of batches, which follow from the seed alone.
 pub(crate) struct History {

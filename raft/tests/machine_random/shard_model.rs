@@ -20,8 +20,8 @@ use raft::machine::{FromFiles, Machine, MachineKind};
 use raft::store::{BlobOptions, BlobStore, MemoryStore, Store};
 use raft::types::{GroupId, Millis};
 
+use crate::common::random::Random;
 use crate::machine_random::SEEDS;
-use crate::machine_random::random::Random;
 use crate::machine_random::shard_history::History;
 
 const GROUP: GroupId = GroupId(7);

@@ -9,8 +9,8 @@ use std::collections::{BTreeMap, VecDeque};
 use raft::command::queue::{QueueAnswer, QueueOp, Receipt, Receive, Send, SendEntry};
 use raft::machine::Machine;
 
+use crate::common::random::Random;
 use crate::machine_random::SEEDS;
-use crate::machine_random::random::Random;
 use crate::machine_random::rules::{apply, delete, new_queue};
 
 struct Shop {

@@ -24,7 +24,7 @@ use raft::machine::{FromFiles, Machine, MachineKind, Reply, Row, Skip};
 use raft::store::{BlobOptions, BlobStore, MemoryStore};
 use raft::types::{GroupId, Millis};
 
-use crate::machine_random::random::Random;
+use crate::common::random::Random;
 use crate::machine_random::{shard_history, topic_history};
 
 const GROUP: GroupId = GroupId(7);

@@ -15,7 +15,7 @@ use raft::command::{Batch, set_level};
 use raft::feature_level::Level;
 use raft::machine::Reply;
 
-use crate::machine_random::random::Random;
+use crate::common::random::Random;
 
 /// A generator of batches, which adapts to the machine's replies.
 pub(crate) struct History {

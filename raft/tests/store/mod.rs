@@ -52,14 +52,8 @@ fn open_small(path: &Path) -> FileStore {
 
 /// Returns a pseudo-random write to one group. The same `number` always gives the same write.
 fn step(number: u64) -> (GroupId, Bytes, Delta) {
-    let mut state = number;
-    let mut below = |bound: u64| {
-        state = state.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mut z = state;
-        z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        (z ^ (z >> 31)) % bound
-    };
+    let mut random = crate::common::random::Random(number);
+    let mut below = |bound: u64| random.below(bound);
     let group = GroupId(below(GROUPS));
     // Early writes are whole states, so that the groups have a base. Later ones seldom are.
     let mut delta = Delta { clear: number < 4 * GROUPS || below(20) == 0, ..Delta::default() };

@@ -4,38 +4,26 @@
 //! a real log and store together, with crashes and damage. No block may be lost when the log reuses
 //! its files, and no linked segment may remain after its groups are deleted.
 
-use parking_lot::Mutex;
 use prost::Message as _;
 use raft::command::Batch;
 use raft::command::shard::{Configure, PutRecords, RecordEntry, ShardCommand, ShardOp};
+use raft::env::Disk;
 use raft::env::real::StdDisk;
-use raft::env::{Disk, Waker, Workers};
 use raft::machine::{LogEntry, Skip};
 use raft::types::LogIndex;
 use raft::wal::{Retention, Wal, WalOptions};
 
 use super::disk::{CrashDisk, End};
 use super::*;
+use crate::common::workers::ManualWorkers;
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
-type Step = Box<dyn FnMut() + Send>;
 
 const RETENTION_MS: u64 = 1_000;
 const QUEUE: GroupId = GroupId(9);
 
-/// Workers that run only on request, so that each run makes the same disk calls.
-#[derive(Default)]
-struct Manual(Mutex<Vec<Step>>);
-
-impl Workers for Manual {
-    fn run(&self, _: &str, step: Step) -> Waker {
-        self.0.lock().push(step);
-        Waker(Arc::new(|| {}))
-    }
-}
-
 struct Node {
-    workers: Arc<Manual>,
+    workers: Arc<ManualWorkers>,
     wal: Wal,
     store: BlobStore,
 }
@@ -43,7 +31,7 @@ struct Node {
 impl Node {
     fn start(disk: Arc<dyn Disk>, path: &Path, segment_bytes: u64) -> Node {
         static ENV: std::sync::LazyLock<Env> = std::sync::LazyLock::new(|| Env::real().unwrap());
-        let (mut env, workers) = (ENV.clone(), Arc::<Manual>::default());
+        let (mut env, workers) = (ENV.clone(), Arc::<ManualWorkers>::default());
         (env.disk, env.workers) = (disk.clone(), workers.clone());
         let options = WalOptions { segment_bytes, ..WalOptions::default() };
         let wal = Wal::open(&env, &path.join("wal"), options).unwrap();
@@ -61,7 +49,7 @@ impl Node {
     }
 
     fn work(&self) -> Outcome {
-        self.workers.0.lock().iter_mut().for_each(|step| step());
+        self.workers.work();
         self.wal.failed().map_or(Ok(()), |error| Err(error.into()))
     }
 

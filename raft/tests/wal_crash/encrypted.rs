@@ -16,7 +16,7 @@ fn an_encrypted_log_survives_crashes_and_failed_syncs() {
     play(&whole, seed).expect("nothing fails");
     for call in (1..=whole.calls()).step_by(whole.calls().div_ceil(40) as usize) {
         for plan in [Plan::EndAt(call), Plan::FailedSync(call)] {
-            let (crashed, mut dice, what) = (disk(plan), Dice(call), format!("{plan:?}"));
+            let (crashed, mut dice, what) = (disk(plan), Random(call), format!("{plan:?}"));
             let script = play(&crashed, seed);
             match plan {
                 Plan::EndAt(_) => crashed.power_loss(&mut dice),

@@ -12,8 +12,8 @@ use raft::types::{GroupId, LogIndex};
 use raft::wal::{LogSpace, WalOptions};
 
 use super::disk::{CrashDisk, Plan};
-use super::hand::Process;
-use crate::wal_crash::support::Dice;
+use super::process::Process;
+use crate::common::random::Random;
 
 const SEGMENT: usize = WalOptions::SEGMENT_BYTES_MIN as usize;
 const FILLED: GroupId = GroupId(1);
@@ -94,7 +94,7 @@ impl Filling {
     /// Asserts that all acknowledged entries and the given votes survive a power loss.
     fn check_crash(&self, seed: u64, votes: &[(GroupId, &str)]) {
         let crashed = self.disk.fork();
-        crashed.power_loss(&mut Dice(seed));
+        crashed.power_loss(&mut Random(seed));
         let process = Process::start(&crashed).unwrap();
         let log = process.wal.group(FILLED);
         let purged = log.purged().map_or(0, |(last, _)| last.0);
@@ -189,7 +189,7 @@ fn a_log_opens_on_a_full_disk() {
     let limit = filling.disk.used();
     filling.check_crash(1, &[]);
     let crashed = filling.disk.fork();
-    crashed.power_loss(&mut Dice(2));
+    crashed.power_loss(&mut Random(2));
     crashed.limit(Some(limit));
     let process = Process::start(&crashed).unwrap();
     let log = process.wal.group(FILLED);

@@ -21,15 +21,15 @@ mod support;
 mod disk;
 mod encrypted;
 mod full;
-mod hand;
+mod process;
 mod raft_start;
 mod script;
 
 use disk::{CrashDisk, Plan};
-use hand::Process;
+use process::Process;
 use script::{GROUPS, Script, State, id_of, state};
 
-use crate::wal_crash::support::Dice;
+use crate::common::random::Random;
 
 const ROUNDS: usize = 25;
 /// The syncs of a round during which operations arrive. Each operation causes further syncs, so a
@@ -107,7 +107,7 @@ async fn check_start(disk: &CrashDisk, script: &Arc<Mutex<Script>>, what: &str) 
 
 /// Asserts that the recovered state survives further power losses, because the node now relies on
 /// it. Also asserts that the log accepts new entries.
-fn check_lasts(disk: &CrashDisk, found: &State, dice: &mut Dice, what: &str) {
+fn check_lasts(disk: &CrashDisk, found: &State, dice: &mut Random, what: &str) {
     disk.power_loss(dice);
     assert_eq!(&check(disk, None, what), found, "{what}: changed after a power loss");
     let process = Process::start(disk).unwrap();
@@ -134,7 +134,7 @@ async fn a_kill_within_any_call_of_the_disk_loses_nothing() {
             if let Some(script) = script.filter(|_| call % STARTS == 0) {
                 check_start(&disk.fork(), &script, &what).await;
             }
-            check_lasts(&disk, &found, &mut Dice(seed ^ call), &what);
+            check_lasts(&disk, &found, &mut Random(seed ^ call), &what);
         }
     }
 }
@@ -148,7 +148,7 @@ async fn a_loss_of_power_within_any_call_of_the_disk_loses_nothing() {
             for fate in 0..3 {
                 let what = format!("seed {seed}, without power at call {call}, fate {fate}");
                 let disk = crashed.fork();
-                let mut dice = Dice(seed << 32 | call << 8 | fate);
+                let mut dice = Random(seed << 32 | call << 8 | fate);
                 disk.power_loss(&mut dice);
                 let found = check(&disk, script.as_ref(), &what);
                 if let Some(script) = script.as_ref().filter(|_| (call + fate) % STARTS == 0) {
@@ -168,7 +168,7 @@ fn a_loss_of_power_among_padded_batches_loses_nothing() {
     play(&whole, seed).expect("nothing fails");
     for call in (1..=whole.calls()).step_by(3) {
         let what = format!("without power at call {call}");
-        let (crashed, mut dice) = (disk(Plan::EndAt(call)), Dice(call));
+        let (crashed, mut dice) = (disk(Plan::EndAt(call)), Random(call));
         let script = play(&crashed, seed);
         crashed.power_loss(&mut dice);
         let found = check(&crashed, script.as_ref(), &what);
@@ -188,7 +188,7 @@ async fn a_failed_sync_leaves_nothing_that_only_the_page_cache_has() {
             if let Some(script) = script.filter(|_| call % STARTS == 0) {
                 check_start(&disk.fork(), &script, &what).await;
             }
-            check_lasts(&disk, &found, &mut Dice(seed ^ call), &what);
+            check_lasts(&disk, &found, &mut Random(seed ^ call), &what);
         }
     }
 }

@@ -16,7 +16,7 @@ use raft::group::types::{Payload, log_id};
 use raft::types::{GroupId, LogIndex};
 use raft::wal::{Done, Wal};
 
-use crate::wal_crash::support::Dice;
+use crate::common::random::Random;
 
 pub(crate) const GROUPS: u64 = 4;
 
@@ -47,7 +47,7 @@ pub(crate) fn state(wal: &Wal) -> State {
 /// A running workload, with the history of its expected states.
 pub(crate) struct Script {
     wal: Wal,
-    dice: Dice,
+    dice: Random,
     term: u64,
     /// The expected state after each operation. The first element is the empty log.
     states: Vec<State>,
@@ -63,7 +63,7 @@ impl Script {
     pub(crate) fn new(wal: &Wal, seed: u64) -> Script {
         Script {
             wal: wal.clone(),
-            dice: Dice(seed),
+            dice: Random(seed),
             term: 1,
             states: vec![(0..GROUPS).map(|group| (group, Said::default())).collect()],
             committed: BTreeMap::new(),

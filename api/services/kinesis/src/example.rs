@@ -18,6 +18,11 @@ use super::stream_ref::StreamRef;
 use super::stream_settings::StreamSettings;
 use super::streams::StreamState;
 
+#[path = "../../../tests/common/test_rng.rs"]
+mod test_rng;
+
+pub(super) use test_rng::TestRng;
+
 /// A caller with credentials.
 pub(super) fn caller() -> Caller {
     Caller {
@@ -40,19 +45,6 @@ pub(super) fn input<I: Input>(wire: serde_json::Value) -> Result<I, ApiError> {
 /// An error's shape, followed by its message.
 pub(super) fn rejection<I: Input>(wire: serde_json::Value) -> String {
     input::<I>(wire).err().map(|error| error.to_string()).unwrap_or_default()
-}
-
-/// SplitMix64. Seeds are fixed, so failures are reproducible.
-pub(super) struct Random(pub(super) u64);
-
-impl Random {
-    pub(super) fn next(&mut self) -> u64 {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mut z = self.0;
-        z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        z ^ (z >> 31)
-    }
 }
 
 /// An active stream.

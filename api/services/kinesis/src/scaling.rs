@@ -127,10 +127,10 @@ fn hull(ranges: &[HashRange]) -> Option<HashRange> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::example::Random;
+    use crate::example::TestRng;
 
     /// All hash keys in ranges of any width, in any order.
-    fn any(random: &mut Random) -> Vec<HashRange> {
+    fn any(random: &mut TestRng) -> Vec<HashRange> {
         let mut ranges = vec![HashRange::evenly(1)[0]];
         for _ in 0..random.next() % 40 {
             let place = random.next() as usize % ranges.len();
@@ -194,7 +194,7 @@ mod tests {
 
     #[test]
     fn every_plan_ends_in_even_ranges_by_splits_and_merges() {
-        let mut random = Random(2);
+        let mut random = TestRng(2);
         for _ in 0..500 {
             let open = any(&mut random);
             let target = 1 + random.next() as usize % 50;

@@ -218,9 +218,9 @@ impl Serialize for SequenceNumber {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::example::Random;
+    use crate::example::TestRng;
 
-    fn any(random: &mut Random) -> SequenceNumber {
+    fn any(random: &mut TestRng) -> SequenceNumber {
         SequenceNumber {
             born_seconds: random.next() & SECONDS,
             index: random.next() >> (random.next() % 64),
@@ -231,7 +231,7 @@ mod tests {
 
     #[test]
     fn numbers_are_read_as_they_are_written_and_sort_as_their_digits_do() {
-        let mut random = Random(1);
+        let mut random = TestRng(1);
         for _ in 0..10_000 {
             let (one, other) = (any(&mut random), any(&mut random));
             let (text, others) = (one.to_string(), other.to_string());
@@ -243,7 +243,7 @@ mod tests {
 
     #[test]
     fn consecutive_numbers_get_their_own_digits() {
-        let (mut random, mut digits) = (Random(1), SequenceDigits::default());
+        let (mut random, mut digits) = (TestRng(1), SequenceDigits::default());
         for _ in 0..20 {
             let first = any(&mut random);
             for step in (0..2_000).chain([5, 5]) {

@@ -12,7 +12,7 @@ use raft::command::queue::{
 };
 use raft::machine::Reply;
 
-use crate::machine_random::random::Random;
+use crate::common::random::Random;
 
 mod ops;
 mod travel;

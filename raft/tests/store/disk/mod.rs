@@ -14,6 +14,8 @@ use parking_lot::Mutex;
 use raft::env::encryption::Cipher;
 use raft::env::{Disk, DiskFile};
 
+use crate::common::random::Random;
+
 mod file;
 
 use file::Handle;
@@ -254,16 +256,5 @@ impl Disk for CrashDisk {
 
     fn lock(&self, _: &Path) -> io::Result<Box<dyn Any + Send + Sync>> {
         Ok(Box::new(()))
-    }
-}
-
-struct Random(u64);
-
-impl Random {
-    fn below(&mut self, bound: u64) -> u64 {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let z = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        let z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        (z ^ (z >> 31)) % bound
     }
 }

@@ -15,7 +15,7 @@ use parking_lot::{Mutex, MutexGuard};
 use raft::env::encryption::Cipher;
 use raft::env::{Disk, DiskFile};
 
-use crate::wal_crash::support::Dice;
+use crate::common::random::Random;
 
 mod file;
 
@@ -150,7 +150,7 @@ impl CrashDisk {
     }
 
     /// Drops a random part of the unsynced changes, and empties the page cache.
-    pub(crate) fn power_loss(&self, dice: &mut Dice) {
+    pub(crate) fn power_loss(&self, dice: &mut Random) {
         self.restart();
         let mut state = self.state.lock();
         let kept = dice.below(state.name_changes.len() as u64 + 1) as usize;
@@ -207,7 +207,7 @@ fn finish(ends: bool) -> io::Result<()> {
 }
 
 impl Pages {
-    fn tear(&mut self, dice: &mut Dice) {
+    fn tear(&mut self, dice: &mut Random) {
         // The file loses all unsynced writes, keeps all, or keeps each sector at random.
         let mode = dice.below(4);
         let mut is_kept = || mode == 1 || (mode > 1 && dice.below(2) == 0);

@@ -10,6 +10,8 @@ mod disk;
 mod faults;
 mod model;
 mod page_cache;
+#[path = "../../../tests/common/random.rs"]
+mod random;
 mod space;
 mod support;
 mod zeros;

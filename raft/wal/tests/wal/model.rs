@@ -10,7 +10,8 @@ use raft_types::{GroupId, LogIndex};
 use raft_wal::{Run, Wal};
 
 use crate::disk::TestDisk;
-use crate::support::{Dice, open, vote};
+use crate::random::Random;
+use crate::support::{open, vote};
 
 const GROUPS: u64 = 4;
 
@@ -38,7 +39,7 @@ fn state(wal: &Wal) -> Models {
 }
 
 /// One random operation, on the log and on the model.
-async fn step(dice: &mut Dice, wal: &Wal, models: &mut Models) {
+async fn step(dice: &mut Random, wal: &Wal, models: &mut Models) {
     let group = dice.below(GROUPS);
     let log = wal.group(GroupId(group));
     let model = models.entry(group).or_default();
@@ -88,7 +89,7 @@ async fn step(dice: &mut Dice, wal: &Wal, models: &mut Models) {
 #[tokio::test]
 async fn the_log_is_what_was_written_to_it() {
     for seed in [1, 2, 3, 42, 4711] {
-        let mut dice = Dice(seed);
+        let mut dice = Random(seed);
         let dir = tempfile::tempdir().unwrap();
         let mut models: Models = (0..GROUPS).map(|group| (group, Model::default())).collect();
         for _ in 0..6 {
@@ -107,7 +108,7 @@ async fn the_log_is_what_was_written_to_it() {
 #[tokio::test]
 async fn a_crash_leaves_a_prefix_that_holds_all_that_was_acknowledged() {
     for seed in [5, 6, 7] {
-        let mut dice = Dice(seed);
+        let mut dice = Random(seed);
         let dir = tempfile::tempdir().unwrap();
         let disk = TestDisk::default();
         let wal = disk.open_wal(dir.path());

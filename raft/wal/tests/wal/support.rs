@@ -1,7 +1,7 @@
 //! Helpers for the log's tests, shared with `raft/tests/wal_crash`.
 //!
 //! They open a log with tiny limits, turn its callbacks into blocking calls, and copy or corrupt
-//! its files. A seeded random generator makes failures repeatable.
+//! its files.
 
 use std::path::{Path, PathBuf};
 use std::sync::mpsc;
@@ -92,17 +92,4 @@ pub(crate) fn flip(path: &Path, offset: usize) {
     let mut bytes = std::fs::read(path).unwrap();
     bytes[offset] ^= 0x55;
     std::fs::write(path, bytes).unwrap();
-}
-
-/// SplitMix64.
-pub(crate) struct Dice(pub(crate) u64);
-
-impl Dice {
-    pub(crate) fn below(&mut self, bound: u64) -> u64 {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mut z = self.0;
-        z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        (z ^ (z >> 31)) % bound
-    }
 }

@@ -4,6 +4,11 @@ use super::{condition, item, placeholders, projection};
 use crate::expression::projection::project;
 use crate::expression::update::Update;
 
+#[path = "../../../../../tests/common/test_rng.rs"]
+mod test_rng;
+
+use test_rng::TestRng;
+
 const ROUNDS: usize = 20_000;
 const WORDS: [&str; 52] = [
     "AND",
@@ -60,18 +65,7 @@ const WORDS: [&str; 52] = [
     "&",
 ];
 
-/// SplitMix64. The seed is fixed, so that a failure comes back.
-struct Random(u64);
-
-impl Random {
-    fn below(&mut self, bound: usize) -> usize {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mut z = self.0;
-        z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        ((z ^ (z >> 31)) % bound as u64) as usize
-    }
-
+impl TestRng {
     /// A right expression with some words replaced, or any words.
     fn text(&mut self) -> String {
         let begin = [
@@ -98,7 +92,7 @@ impl Random {
 
 #[test]
 fn nothing_that_is_sent_does_harm() {
-    let (mut random, item) = (Random(1), item());
+    let (mut random, item) = (TestRng(1), item());
     let mut read = [0; 3];
     for _ in 0..ROUNDS {
         let text = random.text();

@@ -6,23 +6,17 @@ use serde_json::{Map, Value, json};
 use super::{attribute, interpreter};
 use crate::filter::{FilterPolicy, Matcher, Published, Scope};
 
+#[path = "../../../../../tests/common/test_rng.rs"]
+mod test_rng;
+
+use test_rng::TestRng;
+
 const ROUNDS: usize = 100;
 const KEYS: [&str; 4] = ["a", "b", "c", "b.c"];
 const TEXTS: [&str; 9] = ["", "a", "A", "ab", "aB", "ba", "1", "10.0.0.1", "10.0.1.1"];
 const PATTERNS: [&str; 6] = ["*", "a*", "*a", "*a*", "a*b", "*b*a*"];
 
-/// SplitMix64. The seed is fixed, so that a failure comes back.
-struct Random(u64);
-
-impl Random {
-    fn below(&mut self, bound: usize) -> usize {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mut z = self.0;
-        z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        ((z ^ (z >> 31)) % bound as u64) as usize
-    }
-
+impl TestRng {
     fn pick<'a>(&mut self, texts: &[&'a str]) -> &'a str {
         texts[self.below(texts.len())]
     }
@@ -40,7 +34,7 @@ impl Random {
         }
     }
 
-    fn list(&mut self, make: impl Fn(&mut Random) -> Value) -> Value {
+    fn list(&mut self, make: impl Fn(&mut TestRng) -> Value) -> Value {
         let length = 1 + self.below(3);
         (0..length).map(|_| make(self)).collect()
     }
@@ -77,7 +71,7 @@ impl Random {
             8 => json!({"numeric": [">", -1, self.pick(&["<", "<="]), 1.5]}),
             9 => json!({"cidr": "10.0.0.0/24"}),
             10 => json!({"anything-but": self.list(|random| random.pick(&TEXTS).into())}),
-            11 => json!({"anything-but": self.list(Random::number)}),
+            11 => json!({"anything-but": self.list(TestRng::number)}),
             12 => {
                 let operator = self.pick(&["prefix", "suffix", "equals-ignore-case", "wildcard"]);
                 let texts = self.list(|random| random.pick(&["a", "B"]).into());
@@ -92,7 +86,7 @@ impl Random {
         for _ in 0..=self.below(3) {
             let member = match self.below(5) {
                 0 if depth < depth_max => self.policy(depth + 1, depth_max),
-                _ => self.list(Random::wanted),
+                _ => self.list(TestRng::wanted),
             };
             policy.insert(self.pick(&KEYS).to_owned(), member);
         }
@@ -146,7 +140,7 @@ fn check(
 
 #[test]
 fn bodies_match_as_documented() {
-    let mut random = Random(1);
+    let mut random = TestRng(1);
     let mut matching = 0;
     for _ in 0..ROUNDS {
         let policies = random.policies(Scope::MessageBody);
@@ -159,7 +153,7 @@ fn bodies_match_as_documented() {
 
 #[test]
 fn attributes_match_as_documented() {
-    let mut random = Random(2);
+    let mut random = TestRng(2);
     let mut matching = 0;
     for _ in 0..ROUNDS {
         let policies = random.policies(Scope::MessageAttributes);
@@ -168,7 +162,7 @@ fn attributes_match_as_documented() {
             let mut message = Map::from_iter([("other".to_owned(), json!("x"))]);
             for _ in 0..random.below(4) {
                 let value = match random.below(3) {
-                    0 => random.list(Random::scalar),
+                    0 => random.list(TestRng::scalar),
                     1 => random.number(),
                     _ => random.pick(&TEXTS).into(),
                 };
