@@ -1,0 +1,31 @@
+//! Opens a log on a `CrashDisk`, with workers that run only when the test calls them.
+
+use std::path::Path;
+use std::sync::Arc;
+
+use raft::env::Env;
+use raft::wal::{Wal, WalError};
+
+use super::disk::CrashDisk;
+use crate::common::workers::ManualWorkers;
+use crate::wal_crash::support::small;
+
+/// A process with an open log.
+pub(crate) struct Process {
+    pub(crate) wal: Wal,
+    pub(crate) hand: ManualWorkers,
+}
+
+impl Process {
+    pub(crate) fn start(disk: &CrashDisk) -> Result<Process, WalError> {
+        let hand = ManualWorkers::default();
+        let mut env = Env::real().unwrap();
+        env.disk = Arc::new(disk.clone());
+        env.cipher = disk.cipher();
+        env.workers = Arc::new(hand.clone());
+        let mut options = small();
+        options.segment_bytes = disk.segment_bytes().unwrap_or(options.segment_bytes);
+        let wal = Wal::open(&env, Path::new("/log"), options)?;
+        Ok(Process { wal, hand })
+    }
+}
