@@ -1,14 +1,14 @@
 //! Writes `generated.rs`, one section after the other. The layout is its own: rustfmt skips it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::model::{Kind, Member, Operation};
-use crate::service::{Scope, Service};
+use crate::model::{Kind, Member};
+use crate::service::{Scope, Service, Side};
 use crate::types::list;
-use crate::{names, routes};
+use crate::{names, operations, routes};
 
 /// Names that the generated code uses itself.
 const RESERVED: &str = "Box Deserialize Done Operation Option Result Serialize String Vec";
@@ -34,18 +34,22 @@ pub(crate) fn file(service: &Service) -> Result<String> {
         out: format!("//! The wire types of `{uid}`, generated from its model.\n{HEADER}"),
         names: RESERVED.split(' ').map(String::from).collect(),
     };
-    file.operations()?;
+    file.out += &operations::table(service)?;
     if service.model.is_rest() {
         file.out += &routes::table(service)?;
     }
     file.handlers()?;
-    file.errors()?;
+    if !service.config.handwritten_errors {
+        file.errors()?;
+    }
     for name in service.in_requests.union(&service.in_responses) {
         file.shape(name).with_context(|| format!("shape {name}"))?;
     }
     file.requests()?;
     file.unchecked()?;
-    file.rules()?;
+    if !service.config.handwritten_validation {
+        file.rules()?;
+    }
     Ok(file.out)
 }
 
@@ -61,81 +65,6 @@ impl File<'_> {
     fn claim(&mut self, path: &str) -> Result<()> {
         ensure!(self.names.insert(path.to_owned()), "{path} exists twice: `rename` one shape");
         Ok(())
-    }
-
-    fn operations(&mut self) -> Result<()> {
-        writeln!(self.out, "\nprotocol::operations! {{")?;
-        for (name, operation) in &self.service.model.operations {
-            let has_result = operation.output.is_some();
-            let members = self.query_table(operation).context(name.clone())?;
-            let row =
-                format!("on_resource: false, has_result: {has_result}, members: &[{members}]");
-            writeln!(self.out, "    {name} {{ {row} }}")?;
-        }
-        Ok(writeln!(self.out, "}}")?)
-    }
-
-    /// The rows that tell the query protocol how an operation's lists and maps are written.
-    /// A name can be a list in the request and a map in the response, and then has two rows.
-    fn query_table(&self, operation: &Operation) -> Result<String> {
-        let request = self.query_members(&operation.input)?;
-        let mut response = self.query_members(&operation.output)?;
-        response.retain(|name, row| request.get(name) != Some(row));
-        Ok(list(request.into_values().chain(response.into_values())))
-    }
-
-    fn query_members(&self, root: &Option<Member>) -> Result<BTreeMap<String, String>> {
-        let (service, mut rows) = (self.service, BTreeMap::new());
-        for structure in service.reach(root.iter().filter(|_| service.speaks_query()), |_, _| true)
-        {
-            for (name, member) in &service.shape(&structure).members {
-                let name = self.wire_name(name, member)?;
-                if let Some(row) = self.query_member(name, member)? {
-                    let other = rows.insert(name.to_owned(), row.clone());
-                    ensure!(other.is_none_or(|other| other == row), "{name} has two layouts");
-                }
-            }
-        }
-        Ok(rows)
-    }
-
-    fn query_member(&self, name: &str, member: &Member) -> Result<Option<String>> {
-        let shape = self.service.shape(&member.shape);
-        let is_collection =
-            |name: &str| matches!(self.service.shape(name).kind, Kind::List | Kind::Map);
-        if !is_collection(&member.shape) {
-            return Ok(None);
-        }
-        ensure!(!shape.children().any(is_collection), "{name}: forms cannot nest collections");
-        let named = |part: &Option<Member>, default: &str| {
-            let own = part.as_ref().and_then(|part| part.location_name.clone());
-            own.unwrap_or(default.to_owned())
-        };
-        let (key, value) = (named(&shape.key, "key"), named(&shape.value, "value"));
-        let item = |default| named(&shape.member, default);
-        let row = match (shape.kind, shape.flattened || member.flattened) {
-            (Kind::List, true) => format!("::list({name:?}, {:?})", item(name)),
-            (Kind::List, false) if item("member") == "member" => {
-                format!("::wrapped_list({name:?})")
-            }
-            (Kind::List, false) => {
-                let flat = format!("protocol::Member::list({name:?}, {:?})", item(name));
-                format!(" {{ wrapped: true, ..{flat} }}")
-            }
-            (_, true) => format!("::map({name:?}, {name:?}, {key:?}, {value:?})"),
-            (_, false) => format!("::wrapped_map({name:?}, {key:?}, {value:?})"),
-        };
-        Ok(Some(format!("protocol::Member{row}")))
-    }
-
-    /// A member's name on the wire. A struct has only one, whatever the protocol.
-    fn wire_name<'a>(&self, name: &'a str, member: &'a Member) -> Result<&'a str> {
-        let is_query_only = self.service.model.metadata.protocols == ["query"];
-        // The names of headers and query parameters are in the routes.
-        let own = member.location_name.as_deref().filter(|_| member.location.is_none());
-        let own = own.unwrap_or(name);
-        ensure!(own == name || is_query_only, "{name} has another name in each protocol");
-        Ok(own)
     }
 
     fn handlers(&mut self) -> Result<()> {
@@ -199,7 +128,13 @@ macro_rules! with_handlers {
 
     fn shape(&mut self, name: &str) -> Result<()> {
         let (shape, type_name) = (self.service.shape(name), self.service.type_name(name));
-        if !shape.values.is_empty() {
+        if !self.service.is_validated(name) && !self.service.in_responses.contains(name) {
+            // Only hand-written checks see this shape, so it needs no checked form.
+            if shape.kind == Kind::Structure {
+                self.claim(&type_name)?;
+                writeln!(self.out, "\npub use unchecked::{type_name};")?;
+            }
+        } else if !shape.values.is_empty() {
             self.claim(&type_name)?;
             writeln!(self.out, "\nenumeration!({type_name} {{")?;
             for value in &shape.values {
@@ -209,7 +144,7 @@ macro_rules! with_handlers {
         } else if shape.kind == Kind::Structure && !shape.eventstream {
             self.claim(&type_name)?;
             self.structure(name, &type_name)?;
-            if self.service.in_requests.contains(name) {
+            if self.service.is_validated(name) {
                 self.validate(name, &type_name)?;
             }
         }
@@ -224,13 +159,14 @@ macro_rules! with_handlers {
     fn structure(&mut self, name: &str, type_name: &str) -> Result<()> {
         let (service, shape) = (self.service, self.service.shape(name));
         let is_response = service.in_responses.contains(name);
-        let has_secrets =
-            shape.sensitive || shape.children().any(|child| service.is_sensitive(child));
+        let has_secrets = service.has_secrets(name);
+        // The types that come with hand-written validation need not be `Clone` or `PartialEq`.
+        let is_plain = !service.config.handwritten_validation;
         let derives = [
-            ("Clone", true),
+            ("Clone", is_plain),
             ("Debug", !has_secrets),
             ("Default", is_response && service.has_default(name)),
-            ("PartialEq", true),
+            ("PartialEq", is_plain),
             ("Serialize", is_response),
         ];
         let derives = derives.iter().filter(|(_, has)| *has).map(|(name, _)| name.to_string());
@@ -239,9 +175,16 @@ macro_rules! with_handlers {
             if service.shape(&member.shape).eventstream {
                 continue;
             }
-            let mut rust = self.boxed(name, member, service.valid_type(name, &member.shape));
-            let mut serde = format!("rename = {:?}", self.wire_name(field, member)?);
-            if !shape.requires(field) {
+            let mut rust = match service.member_type(Side::Response, name, field) {
+                Some(own) => own.to_owned(),
+                None => self.boxed(name, member, service.valid_type(name, &member.shape)),
+            };
+            let mut serde = format!("rename = {:?}", service.wire_name(field, member)?);
+            if service.overrides(name).is_some_and(|own| own.omitted_if_empty.contains(field)) {
+                ensure!(!service.is_validated(name), "{field}: a request cannot omit it");
+                let container = rust.split('<').next().unwrap_or_default();
+                write!(serde, ", skip_serializing_if = \"{container}::is_empty\"")?;
+            } else if !shape.requires(field) {
                 rust = format!("Option<{rust}>");
                 serde += ", skip_serializing_if = \"Option::is_none\"";
             }
@@ -252,15 +195,7 @@ macro_rules! with_handlers {
         }
         writeln!(self.out, "}}")?;
         if has_secrets {
-            writeln!(
-                self.out,
-                "
-impl std::fmt::Debug for {type_name} {{
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {{
-        f.debug_struct({type_name:?}).finish_non_exhaustive()
-    }}
-}}"
-            )?;
+            self.out += &opaque_debug(type_name);
         }
         Ok(())
     }
@@ -319,24 +254,25 @@ impl From<{type_name}> for protocol::Event<{type_name}> {{
     /// Makes each input a `Request`, and names inputs and outputs after their operations.
     fn requests(&mut self) -> Result<()> {
         let (service, mut done) = (self.service, BTreeSet::new());
-        for (name, operation) in &service.model.operations {
-            for (suffix, member) in [("Input", &operation.input), ("Output", &operation.output)] {
+        for name in service.model.operations.keys() {
+            let input = service.generated_root(name, Side::Request).map(|input| {
+                let has_two_forms = service.in_responses.contains(&input.shape);
+                let is_unchecked = has_two_forms && !service.is_validated(&input.shape);
+                let module = if is_unchecked { "unchecked::" } else { "" };
+                module.to_owned() + &service.type_name(&input.shape)
+            });
+            let output = service.generated_root(name, Side::Response);
+            let output = output.map(|output| service.type_name(&output.shape));
+            for (suffix, own) in [("Input", &input), ("Output", &output)] {
                 let alias = names::pascal(name) + suffix;
-                let own = member.as_ref().map(|member| service.type_name(&member.shape));
-                if let Some(own) = own.filter(|own| *own != alias) {
+                if let Some(own) = own.as_ref().filter(|own| **own != alias) {
                     self.claim(&alias)?;
                     writeln!(self.out, "\npub type {alias} = {own};")?;
                 }
             }
-            let input = operation.input.as_ref().context("each operation has an input")?;
-            let input = service.type_name(&input.shape);
+            let Some(input) = input else { continue };
             if done.insert((input.clone(), "Request")) {
-                writeln!(self.out, "\nimpl validation::Request for {input} {{")?;
-                let spec = service.config.violation_spec.as_deref().unwrap_or("VALIDATION");
-                writeln!(
-                    self.out,
-                    "    const REJECTION: &'static api_wire::error::ErrorSpec = &specs::{spec};\n}}"
-                )?;
+                self.request(&input)?;
             }
             let is_for_account = service.config.operations[name] == Scope::Account;
             if is_for_account && done.insert((input.clone(), "FromRequest")) {
@@ -346,26 +282,58 @@ impl From<{type_name}> for protocol::Event<{type_name}> {{
         Ok(())
     }
 
+    fn request(&mut self, input: &str) -> Result<()> {
+        let config = &self.service.config;
+        let module = if config.handwritten_errors { "crate::errors" } else { "specs" };
+        let spec = config.violation_spec.as_deref().unwrap_or("VALIDATION");
+        let mut rejection = format!("&{module}::{spec}");
+        if config.handwritten_validation {
+            writeln!(self.out, "\nimpl validation::Validate for {input} {{{NO_RULES}}}")?;
+            // Nothing reports a violation, so any error of the service will do.
+            rejection = "crate::SERVICE.invalid".to_owned();
+        }
+        writeln!(self.out, "\nimpl validation::Request for {input} {{")?;
+        let constant = "const REJECTION: &'static api_wire::error::ErrorSpec";
+        Ok(writeln!(self.out, "    {constant} = {rejection};\n}}")?)
+    }
+
     fn unchecked(&mut self) -> Result<()> {
         let service = self.service;
         writeln!(self.out, "\n/// Requests as they are decoded, before validation.")?;
         writeln!(self.out, "pub mod unchecked {{\n    use serde::Deserialize;")?;
         let is_structure = |name: &&String| service.shape(name).kind == Kind::Structure;
         for name in service.in_requests.iter().filter(is_structure) {
-            let type_name = service.type_name(name);
-            writeln!(
-                self.out,
-                "\n    #[derive(Default, Deserialize)]\n    pub struct {type_name} {{"
-            )?;
-            for (field, member) in &service.shape(name).members {
-                let rust = self.boxed(name, member, service.unchecked_type(&member.shape));
-                let wire_name = self.wire_name(field, member)?;
-                writeln!(self.out, "        #[serde(rename = {wire_name:?})]")?;
-                writeln!(self.out, "        pub {}: Option<{rust}>,", names::snake(field))?;
-            }
-            writeln!(self.out, "    }}")?;
+            self.unchecked_structure(name)?;
         }
         Ok(writeln!(self.out, "}}")?)
+    }
+
+    fn unchecked_structure(&mut self, name: &str) -> Result<()> {
+        let (service, type_name) = (self.service, self.service.type_name(name));
+        // With hand-written validation, this struct can be part of a handler's input.
+        let needs_debug = service.config.handwritten_validation;
+        let debug = if needs_debug && !service.has_secrets(name) { "Debug, " } else { "" };
+        writeln!(self.out, "\n    #[derive({debug}Default, Deserialize)]")?;
+        writeln!(self.out, "    pub struct {type_name} {{")?;
+        for (field, member) in &service.shape(name).members {
+            let mut rust = match service.member_type(Side::Request, name, field) {
+                Some(own) => own.to_owned(),
+                None => self.boxed(name, member, service.unchecked_type(&member.shape)),
+            };
+            let mut serde = format!("rename = {:?}", service.wire_name(field, member)?);
+            if service.overrides(name).is_some_and(|own| own.defaulted.contains(field)) {
+                serde += ", default";
+            } else {
+                rust = format!("Option<{rust}>");
+            }
+            writeln!(self.out, "        #[serde({serde})]")?;
+            writeln!(self.out, "        pub {}: {rust},", names::snake(field))?;
+        }
+        writeln!(self.out, "    }}")?;
+        if needs_debug && service.has_secrets(name) {
+            self.out += &opaque_debug(&type_name);
+        }
+        Ok(())
     }
 
     fn rules(&mut self) -> Result<()> {
@@ -383,6 +351,29 @@ impl From<{type_name}> for protocol::Event<{type_name}> {{
         Ok(writeln!(self.out, "}}")?)
     }
 }
+
+/// An implementation of `Debug` that shows no member.
+fn opaque_debug(type_name: &str) -> String {
+    format!(
+        "
+impl std::fmt::Debug for {type_name} {{
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {{
+        f.debug_struct({type_name:?}).finish_non_exhaustive()
+    }}
+}}
+"
+    )
+}
+
+/// The body of `Validate` for a request that only hand-written code checks.
+const NO_RULES: &str = "
+    type Unchecked = Self;
+
+    #[inline]
+    fn validate(unchecked: Self, _: &validation::Path, _: &mut validation::Violations) -> Option<Self> {
+        Some(unchecked)
+    }
+";
 
 /// The body of `FromRequest` for a request that goes to its handler unchanged.
 const AS_IT_IS: &str = "

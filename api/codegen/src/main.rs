@@ -6,6 +6,7 @@
 mod emit;
 mod model;
 mod names;
+mod operations;
 mod pattern;
 mod routes;
 mod service;

@@ -18,6 +18,19 @@ pub(crate) struct Config {
     pub(crate) region_pattern: Option<String>,
     pub(crate) violation_spec: Option<String>,
     #[serde(default)]
+    pub(crate) handwritten_validation: bool,
+    #[serde(default)]
+    pub(crate) handwritten_errors: bool,
+    #[serde(default)]
+    handwritten_inputs: Vec<String>,
+    #[serde(default)]
+    handwritten_outputs: Vec<String>,
+    #[serde(default)]
+    pub(crate) flattened_lists: Vec<String>,
+    pub(crate) resource_member: Option<String>,
+    #[serde(default)]
+    pub(crate) also_on_resource: Vec<String>,
+    #[serde(default)]
     ignored_members: Vec<String>,
     #[serde(default)]
     opaque_shapes: Vec<String>,
@@ -37,11 +50,24 @@ pub(crate) enum Scope {
     Resource,
 }
 
+/// The direction in which a value travels.
+#[derive(Clone, Copy)]
+pub(crate) enum Side {
+    Request,
+    Response,
+}
+
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct Override {
     pub(crate) rename: Option<String>,
-    pub(crate) response_type: Option<String>,
+    request_type: Option<String>,
+    response_type: Option<String>,
+    request_types: BTreeMap<String, String>,
+    response_types: BTreeMap<String, String>,
+    ignored: Vec<String>,
+    pub(crate) defaulted: Vec<String>,
+    pub(crate) omitted_if_empty: Vec<String>,
     pub(crate) matcher: Option<String>,
     validated_last: Option<Vec<String>>,
     #[serde(rename = "type")]
@@ -56,7 +82,13 @@ pub(crate) struct Override {
 }
 
 impl Override {
-    fn apply(&self, shape: &mut Shape) {
+    fn apply(&self, shape: &mut Shape) -> Result<()> {
+        let typed = self.request_types.keys().chain(self.response_types.keys());
+        let listed = self.ignored.iter().chain(&self.defaulted).chain(&self.omitted_if_empty);
+        for name in typed.chain(listed) {
+            ensure!(shape.members.iter().any(|(own, _)| own == name), "it has no member {name}");
+        }
+        shape.members.retain(|(name, _)| !self.ignored.contains(name));
         shape.kind = self.kind.unwrap_or(shape.kind);
         shape.values = self.values.as_ref().unwrap_or(&shape.values).clone();
         shape.required = self.required.as_ref().unwrap_or(&shape.required).clone();
@@ -65,6 +97,12 @@ impl Override {
         shape.pattern = self.pattern.clone().or(shape.pattern.take());
         shape.min = self.min.clone().or(shape.min.take());
         shape.max = self.max.clone().or(shape.max.take());
+        Ok(())
+    }
+
+    /// Whether it changes how a request is decoded, which the generated validation cannot follow.
+    fn changes_decoding(&self) -> bool {
+        self.request_type.is_some() || !self.request_types.is_empty() || !self.defaulted.is_empty()
     }
 }
 
@@ -72,7 +110,7 @@ pub(crate) struct Service {
     /// Has only the served operations, and each of them has an input.
     pub(crate) model: Model,
     pub(crate) config: Config,
-    /// The shapes that occur in requests.
+    /// The shapes that occur in requests and have no `request_type` there.
     pub(crate) in_requests: BTreeSet<String>,
     /// The shapes that occur in responses and have no `response_type` there, and stored ones.
     pub(crate) in_responses: BTreeSet<String>,
@@ -83,7 +121,15 @@ impl Service {
         ensure!(model.metadata.protocols != ["rest-xml"], "REST with XML is not supported");
         for (name, changes) in &config.shapes {
             let shape = model.shapes.get_mut(name);
-            changes.apply(shape.with_context(|| format!("the model has no shape {name}"))?);
+            let shape = shape.with_context(|| format!("the model has no shape {name}"))?;
+            changes.apply(shape).with_context(|| format!("shape {name}"))?;
+            ensure!(
+                config.handwritten_validation || !changes.changes_decoding(),
+                "{name}: its overrides need `handwritten_validation`"
+            );
+        }
+        for name in config.handwritten_inputs.iter().chain(&config.handwritten_outputs) {
+            ensure!(config.operations.contains_key(name), "{name} is not a served operation");
         }
         for name in &config.opaque_shapes {
             let old = model.shapes.insert(name.clone(), Shape::default());
@@ -111,13 +157,8 @@ impl Service {
         }
         let mut service =
             Service { model, config, in_requests: BTreeSet::new(), in_responses: BTreeSet::new() };
-        let operations = || service.model.operations.values();
-        service.in_requests = service.reach(operations().flat_map(|o| &o.input), |_, _| true);
-        service.in_responses =
-            service.reach(operations().flat_map(|o| &o.output).chain(&stored), |parent, child| {
-                let is_replaced = service.response_type(parent, child).is_some();
-                !is_replaced && !service.shape(child).exception
-            });
+        service.in_requests = service.generated_shapes(Side::Request, &[]);
+        service.in_responses = service.generated_shapes(Side::Response, &stored);
         for name in service.in_requests.union(&service.in_responses) {
             let shape = service.shape(name);
             ensure!(!shape.document, "{name}: documents are not supported");
@@ -134,11 +175,53 @@ impl Service {
         self.config.shapes.get(shape)
     }
 
-    /// The hand-written type of `child` inside `parent`. A structure that also occurs in requests
-    /// keeps the generated types.
-    pub(crate) fn response_type(&self, parent: &str, child: &str) -> Option<&str> {
-        let own = self.overrides(child)?.response_type.as_deref();
-        own.filter(|_| !self.in_requests.contains(parent))
+    /// The input or the output of an operation, unless it has none or a hand-written one.
+    pub(crate) fn generated_root(&self, name: &str, side: Side) -> Option<&Member> {
+        let operation = &self.model.operations[name];
+        let (root, handwritten) = match side {
+            Side::Request => (&operation.input, &self.config.handwritten_inputs),
+            Side::Response => (&operation.output, &self.config.handwritten_outputs),
+        };
+        root.as_ref().filter(|_| !handwritten.iter().any(|other| other == name))
+    }
+
+    /// The shapes that the operations and `extra` need on one side, without hand-written ones.
+    fn generated_shapes(&self, side: Side, extra: &[Member]) -> BTreeSet<String> {
+        let operations = self.model.operations.keys();
+        let roots = operations.filter_map(|name| self.generated_root(name, side));
+        self.reach(roots.chain(extra), |parent, child| {
+            let members = &self.shape(parent).members;
+            let mut uses = members.iter().filter(|(_, member)| member.shape == child);
+            let is_needed = members.is_empty()
+                || uses.any(|(field, _)| self.member_type(side, parent, field).is_none());
+            is_needed
+                && self.shape_type(side, parent, child).is_none()
+                && !self.shape(child).exception
+        })
+    }
+
+    /// The hand-written type of the shape `child` inside `parent`.
+    pub(crate) fn shape_type(&self, side: Side, parent: &str, child: &str) -> Option<&str> {
+        let own = self.overrides(child)?;
+        match side {
+            Side::Request => own.request_type.as_deref(),
+            Side::Response => own.response_type.as_deref().filter(|_| !self.is_validated(parent)),
+        }
+    }
+
+    /// The hand-written type of one member of `parent`. It takes precedence over its shape's.
+    pub(crate) fn member_type(&self, side: Side, parent: &str, field: &str) -> Option<&str> {
+        let own = self.overrides(parent)?;
+        let rust = match side {
+            Side::Request => own.request_types.get(field),
+            Side::Response => own.response_types.get(field).filter(|_| !self.is_validated(parent)),
+        };
+        rust.map(String::as_str)
+    }
+
+    /// Whether a shape has generated validation. It then keeps the generated types in responses.
+    pub(crate) fn is_validated(&self, name: &str) -> bool {
+        !self.config.handwritten_validation && self.in_requests.contains(name)
     }
 
     pub(crate) fn speaks_query(&self) -> bool {

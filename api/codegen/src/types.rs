@@ -3,7 +3,7 @@
 use anyhow::Result;
 
 use crate::model::{Kind, Member, Shape};
-use crate::service::Service;
+use crate::service::{Service, Side};
 use crate::{names, pattern};
 
 impl Service {
@@ -24,9 +24,13 @@ impl Service {
 
     /// The type that handlers see for `name` inside `parent`.
     pub(crate) fn valid_type(&self, parent: &str, name: &str) -> String {
-        if let Some(own) = self.response_type(parent, name) {
+        if let Some(own) = self.shape_type(Side::Response, parent, name) {
             return own.to_owned();
         }
+        self.generated_type(name)
+    }
+
+    fn generated_type(&self, name: &str) -> String {
         let shape = self.shape(name);
         let inner = || list(shape.children().map(|child| self.valid_type(name, child)));
         match shape.kind {
@@ -45,6 +49,9 @@ impl Service {
 
     /// The type into which a request's value is decoded.
     pub(crate) fn unchecked_type(&self, name: &str) -> String {
+        if let Some(own) = self.shape_type(Side::Request, name, name) {
+            return own.to_owned();
+        }
         let shape = self.shape(name);
         let inner = || list(shape.children().map(|child| self.unchecked_type(child)));
         match shape.kind {
@@ -53,13 +60,13 @@ impl Service {
             Kind::Map => format!("std::collections::BTreeMap<{}>", inner()),
             Kind::Integer | Kind::Long => "api_wire::integer::Integer".into(),
             Kind::Float | Kind::Double => "api_wire::number::Number".into(),
-            _ => self.valid_type(name, name),
+            _ => self.generated_type(name),
         }
     }
 
     /// The type of a shape's rule.
     pub(crate) fn rule_type(&self, name: &str) -> String {
-        let (shape, valid) = (self.shape(name), self.valid_type(name, name));
+        let (shape, valid) = (self.shape(name), self.generated_type(name));
         let inner = || list(shape.children().map(|child| self.rule_type(child)));
         match shape.kind {
             Kind::Structure => format!("Structure<super::{valid}>"),
@@ -130,12 +137,19 @@ impl Service {
         shape.sensitive || (shape.kind != Kind::Structure && has_secrets())
     }
 
+    /// Whether `Debug` must hide the members of a structure.
+    pub(crate) fn has_secrets(&self, structure: &str) -> bool {
+        let shape = self.shape(structure);
+        shape.sensitive || shape.children().any(|child| self.is_sensitive(child))
+    }
+
     /// Whether a structure can derive `Default`: enums and hand-written types have no default.
     pub(crate) fn has_default(&self, structure: &str) -> bool {
         let shape = self.shape(structure);
         let mut required = shape.members.iter().filter(|(name, _)| shape.requires(name));
-        required.all(|(_, Member { shape: child, .. })| {
-            let is_replaced = self.response_type(structure, child).is_some();
+        required.all(|(field, Member { shape: child, .. })| {
+            let own = self.member_type(Side::Response, structure, field);
+            let is_replaced = own.or(self.shape_type(Side::Response, structure, child)).is_some();
             !is_replaced && self.shape(child).values.is_empty() && self.has_default(child)
         })
     }
