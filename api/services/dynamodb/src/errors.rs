@@ -41,6 +41,11 @@ pub(crate) fn invalid_parameters(reason: impl std::fmt::Display) -> ApiError {
     invalid(format!("One or more parameter values were invalid: {reason}"))
 }
 
+/// Rejects a member that is present, because the feature that it requests does not exist here.
+pub(crate) fn not_served<T>(member: &str, value: Option<T>) -> Result<(), ApiError> {
+    value.map_or(Ok(()), |_| Err(invalid_parameters(format!("{member} is not served here"))))
+}
+
 pub(crate) fn too_many_digits() -> ApiError {
     invalid("Attempting to store more than 38 significant digits in a Number")
 }

@@ -1,11 +1,15 @@
 //! The subset of Amazon DynamoDB that the Kinesis Client Library and the DynamoDB lock client use.
 //! It serves small tables of leases, locks and worker state. The code here is pure.
+//!
+//! The table of operations and the wire types of tables are generated from `operations.toml`.
+//! Operations on items have hand-written wire types.
 
-use api_wire::protocol::{Codec, Service, operations};
-use serde::Serialize;
+use api_wire::protocol::{Codec, Service};
 
 pub mod errors;
 mod expression;
+#[rustfmt::skip]
+mod generated;
 pub mod item;
 mod ops;
 pub mod table;
@@ -13,32 +17,8 @@ pub mod tags;
 pub mod transaction;
 pub mod value;
 
+pub use generated::*;
 pub use ops::*;
-
-operations! {
-    BatchGetItem { on_resource: false, has_result: true, members: &[] }
-    BatchWriteItem { on_resource: false, has_result: true, members: &[] }
-    CreateTable { on_resource: false, has_result: true, members: &[] }
-    DeleteItem { on_resource: false, has_result: true, members: &[] }
-    DeleteTable { on_resource: false, has_result: true, members: &[] }
-    DescribeContinuousBackups { on_resource: false, has_result: true, members: &[] }
-    DescribeTable { on_resource: false, has_result: true, members: &[] }
-    DescribeTimeToLive { on_resource: false, has_result: true, members: &[] }
-    GetItem { on_resource: false, has_result: true, members: &[] }
-    ListTables { on_resource: false, has_result: true, members: &[] }
-    ListTagsOfResource { on_resource: false, has_result: true, members: &[] }
-    PutItem { on_resource: false, has_result: true, members: &[] }
-    Query { on_resource: false, has_result: true, members: &[] }
-    Scan { on_resource: false, has_result: true, members: &[] }
-    TagResource { on_resource: false, has_result: false, members: &[] }
-    TransactGetItems { on_resource: false, has_result: true, members: &[] }
-    TransactWriteItems { on_resource: false, has_result: true, members: &[] }
-    UntagResource { on_resource: false, has_result: false, members: &[] }
-    UpdateContinuousBackups { on_resource: false, has_result: true, members: &[] }
-    UpdateItem { on_resource: false, has_result: true, members: &[] }
-    UpdateTable { on_resource: false, has_result: true, members: &[] }
-    UpdateTimeToLive { on_resource: false, has_result: true, members: &[] }
-}
 
 /// The service description for the protocol layer.
 pub const SERVICE: Service = Service {
@@ -51,7 +31,3 @@ pub const SERVICE: Service = Service {
     invalid: &errors::VALIDATION,
     ..Service::UNKNOWN
 };
-
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Serialize)]
-pub struct Done {}

@@ -7,7 +7,7 @@ use super::table::TableRef;
 use crate::errors::{invalid, invalid_parameters, missing, violation};
 
 pub(crate) use api_wire::tags::Tag;
-pub use api_wire::tags::Tags;
+pub use api_wire::tags::{Tags, to_list};
 
 /// The most tags that a table can have.
 pub const TAGS_MAX: u32 = 50;

@@ -1,10 +1,10 @@
 //! The same for tables: each has one schema and one item.
 
 use api::dynamodb::item::{Find, Page, WriteInput, WriteOutput};
-use api::dynamodb::table::{Contents, TableDescription, TableRef, TableSettings};
+use api::dynamodb::table::{Contents, TableRef, TableSettings};
 use api::dynamodb::transaction::Reason;
 use api::dynamodb::value::{Item, read_item};
-use api::dynamodb::{Done, Operation, *};
+use api::dynamodb::{self, *};
 use api::error::ApiError;
 
 use super::{Answer, Server};
@@ -51,41 +51,41 @@ impl Server {
         use Operation::*;
         match operation {
             BatchGetItem => {
-                let input: batch_get_item::Input = self.decode()?;
-                let mut output = batch_get_item::Output::default();
+                let input: dynamodb::BatchGetItem = self.decode()?;
+                let mut output = BatchGetItemOutput::default();
                 for asked in &input.tables {
                     output.add(asked, &asked.keys[0], Some(item()));
                 }
                 self.reply(&output)
             }
             BatchWriteItem => {
-                self.decode::<batch_write_item::Input>()?;
-                self.reply(&batch_write_item::Output::default())
+                self.decode::<dynamodb::BatchWriteItem>()?;
+                self.reply(&BatchWriteItemOutput::default())
             }
             DeleteItem => {
-                let input: delete_item::Input = self.decode()?;
+                let input: dynamodb::DeleteTableItem = self.decode()?;
                 self.write(&input.0)
             }
             GetItem => {
-                let input: get_item::Input = self.decode()?;
+                let input: dynamodb::GetTableItem = self.decode()?;
                 settings().keys()?.check_key(&input.key)?;
-                self.reply(&get_item::Output::new(&input, Some(item())))
+                self.reply(&GetItemOutput::new(&input, Some(item())))
             }
             PutItem => {
-                let input: put_item::Input = self.decode()?;
+                let input: dynamodb::PutTableItem = self.decode()?;
                 self.write(&input.0)
             }
             Query => {
-                let input: query::Input = self.decode()?;
+                let input: dynamodb::QueryTable = self.decode()?;
                 self.reply(&page(&input.table, &input.find)?)
             }
             Scan => {
-                let input: scan::Input = self.decode()?;
+                let input: dynamodb::ScanTable = self.decode()?;
                 self.reply(&page(&input.table, &input.find)?)
             }
             TransactGetItems => {
-                let input: transact_get_items::Input = self.decode()?;
-                let mut output = transact_get_items::Output::default();
+                let input: dynamodb::TransactGetItems = self.decode()?;
+                let mut output = TransactGetItemsOutput::default();
                 for asked in &input.items {
                     output.add(asked, Some(item()))?;
                 }
@@ -93,7 +93,7 @@ impl Server {
             }
             TransactWriteItems => self.transact(),
             UpdateItem => {
-                let input: update_item::Input = self.decode()?;
+                let input: dynamodb::UpdateTableItem = self.decode()?;
                 self.write(&input.0)
             }
             _ => self.table(operation),
@@ -112,7 +112,7 @@ impl Server {
     }
 
     fn transact(&mut self) -> Answer {
-        let input: transact_write_items::Input = self.decode()?;
+        let input: dynamodb::TransactWriteItems = self.decode()?;
         let outcomes = input.writes.iter();
         let outcomes = outcomes.map(|(_, write)| write.apply(&settings(), Some(&item())).map(drop));
         let outcomes: Vec<Result<(), ApiError>> = outcomes.collect();
@@ -128,31 +128,31 @@ impl Server {
         use Operation::*;
         match operation {
             CreateTable => {
-                let input: create_table::Input = self.decode()?;
+                let input: dynamodb::CreateTable = self.decode()?;
                 let table_description = description(&input.table, input.settings.clone());
-                self.reply(&create_table::Output { table_description })
+                self.reply(&CreateTableOutput { table_description: Some(table_description) })
             }
             DeleteTable => {
-                let input: delete_table::Input = self.decode()?;
+                let input: dynamodb::NamedTable = self.decode()?;
                 let table_description = description(&input.table, settings()).deleted();
-                self.reply(&delete_table::Output { table_description })
+                self.reply(&DeleteTableOutput { table_description: Some(table_description) })
             }
             DescribeTable => {
-                let input: describe_table::Input = self.decode()?;
+                let input: dynamodb::NamedTable = self.decode()?;
                 let table = description(&input.table, settings());
-                self.reply(&describe_table::Output { table })
+                self.reply(&DescribeTableOutput { table: Some(table) })
             }
             ListTables => {
-                let input: list_tables::Input = self.decode()?;
+                let input: dynamodb::ListTables = self.decode()?;
                 let names = vec!["leases".to_owned(), "locks".to_owned()];
-                self.reply(&list_tables::Output::new(&input, names))
+                self.reply(&input.output(names))
             }
             UpdateTable => {
-                let input: update_table::Input = self.decode()?;
+                let input: dynamodb::UpdateTable = self.decode()?;
                 let mut settings = settings();
                 input.change(&mut settings)?;
                 let table_description = description(&input.table, settings);
-                self.reply(&update_table::Output { table_description })
+                self.reply(&UpdateTableOutput { table_description: Some(table_description) })
             }
             _ => self.setting(operation),
         }
@@ -162,32 +162,45 @@ impl Server {
         use Operation::*;
         match operation {
             DescribeContinuousBackups => {
-                self.decode::<describe_continuous_backups::Input>()?;
-                self.reply(&describe_continuous_backups::Output::default())
+                self.decode::<dynamodb::NamedTable>()?;
+                self.reply(&DescribeContinuousBackupsOutput {
+                    continuous_backups_description: Some(
+                        ContinuousBackupsDescription::without_recovery(),
+                    ),
+                })
             }
             DescribeTimeToLive => {
-                self.decode::<describe_time_to_live::Input>()?;
-                self.reply(&describe_time_to_live::Output::new(&settings()))
+                self.decode::<dynamodb::NamedTable>()?;
+                self.reply(&DescribeTimeToLiveOutput {
+                    time_to_live_description: Some(TimeToLiveDescription::new(&settings())),
+                })
             }
             ListTagsOfResource => {
-                self.decode::<list_tags_of_resource::Input>()?;
-                let tags = [("team".to_owned(), "streams".to_owned())].into();
-                self.reply(&list_tags_of_resource::Output::new(tags))
+                self.decode::<dynamodb::ListTableTags>()?;
+                let tags = [("team".to_owned(), "streams".to_owned())];
+                self.reply(&ListTagsOfResourceOutput {
+                    tags: Some(tags::to_list(tags)),
+                    next_token: None,
+                })
             }
             TagResource => {
-                self.decode::<tag_resource::Input>()?;
+                self.decode::<dynamodb::TagTable>()?;
                 self.reply(&Done {})
             }
             UntagResource => {
-                self.decode::<untag_resource::Input>()?;
+                self.decode::<dynamodb::UntagTable>()?;
                 self.reply(&Done {})
             }
             UpdateContinuousBackups => {
-                self.decode::<update_continuous_backups::Input>()?;
-                self.reply(&update_continuous_backups::Output::default())
+                self.decode::<dynamodb::UpdateContinuousBackups>()?;
+                self.reply(&UpdateContinuousBackupsOutput {
+                    continuous_backups_description: Some(
+                        ContinuousBackupsDescription::without_recovery(),
+                    ),
+                })
             }
             UpdateTimeToLive => {
-                let input: update_time_to_live::Input = self.decode()?;
+                let input: dynamodb::UpdateTimeToLive = self.decode()?;
                 input.change(&mut settings())?;
                 self.reply(&input.output())
             }

@@ -19,28 +19,26 @@ use crate::view::Table;
 type Checked = Result<(), ApiError>;
 
 node_core::permissions! { DynamoDb, |context, input|
-    get_item::Input => on_items(context, &context.action(), input.table.arn());
-    put_item::Input, update_item::Input, delete_item::Input
+    GetTableItem => on_items(context, &context.action(), input.table.arn());
+    PutTableItem, UpdateTableItem, DeleteTableItem
         => on_items(context, &context.action(), input.0.table.arn());
-    query::Input, scan::Input => search(context, &input.table, input.find.index.as_deref());
-    batch_get_item::Input => (input.tables.iter())
+    QueryTable, ScanTable => search(context, &input.table, input.find.index.as_deref());
+    BatchGetItem => (input.tables.iter())
         .try_for_each(|asked| on_items(context, &context.action(), asked.table.arn()));
-    batch_write_item::Input => (input.tables.iter())
+    BatchWriteItem => (input.tables.iter())
         .try_for_each(|(table, _)| on_items(context, &context.action(), table.arn()));
     // A transaction needs the actions of its parts.
-    transact_get_items::Input => (input.items.iter())
+    TransactGetItems => (input.items.iter())
         .try_for_each(|asked| on_items(context, "dynamodb:GetItem", asked.table.arn()));
-    transact_write_items::Input => (input.writes.iter())
+    TransactWriteItems => (input.writes.iter())
         .try_for_each(|(table, write)| on_items(context, action_of(write), table.arn()));
 
-    create_table::Input => create(context, input);
-    tag_resource::Input
+    CreateTable => create(context, input);
+    TagTable
         => context.authorize_input(&context.action(), input, &request_tags(&input.tags));
-    untag_resource::Input
+    UntagTable
         => context.authorize_input(&context.action(), input, &tag_keys(&input.tag_keys));
-    // The first is also the input of `DeleteTable` and of the other descriptions.
-    describe_table::Input, list_tables::Input, list_tags_of_resource::Input, update_table::Input,
-    update_time_to_live::Input, update_continuous_backups::Input
+    NamedTable, ListTables, ListTableTags, UpdateTable, UpdateTimeToLive, UpdateContinuousBackups
         => context.authorize_input(&context.action(), input, &Keys::default());
 }
 
@@ -76,7 +74,7 @@ fn action_of(write: &Write) -> &'static str {
     }
 }
 
-fn create(request: &Request<'_>, input: &create_table::Input) -> Checked {
+fn create(request: &Request<'_>, input: &CreateTable) -> Checked {
     let keys = request_tags(&input.tags);
     request.authorize_input(&request.action(), input, &keys)?;
     match input.tags.is_empty() {

@@ -9,227 +9,216 @@ use api_wire::protocol;
 use api_wire::sigv4::Caller;
 use serde::{Deserialize, Serialize};
 
+use super::items::{Shown, WireShown};
 use crate::errors::{invalid, missing};
-use crate::get_item::{Shown, WireShown};
 use crate::item::reports::WireReports;
 use crate::item::{Action, Reports, Totals, Write};
 use crate::table::TableRef;
 use crate::value::wire::{self, WireItem};
 use crate::value::{Item, item_bytes};
 
-/// `BatchGetItem`.
-pub mod batch_get_item {
-    use super::*;
+/// Items that one request may ask for.
+const KEYS_MAX: usize = 100;
+/// The items of one reply have at most 16 MiB, as on AWS. They are measured as JSON.
+const BYTES_MAX: usize = 16 << 20;
 
-    /// Items that one request may ask for.
-    const KEYS_MAX: usize = 100;
-    /// The items of one reply have at most 16 MiB, as on AWS. They are measured as JSON.
-    const BYTES_MAX: usize = 16 << 20;
+/// Independent reads of items.
+#[derive(Debug)]
+pub struct BatchGetItem {
+    /// By table.
+    pub tables: Vec<Asked>,
+}
 
-    /// The requested items.
-    #[derive(Debug)]
-    pub struct Input {
-        /// By table.
-        pub tables: Vec<Asked>,
-    }
+/// The requested items of one table.
+#[derive(Debug)]
+pub struct Asked {
+    pub table: TableRef,
+    /// The items' keys.
+    pub keys: Vec<Item>,
+    /// The table's name as the request gives it.
+    name: String,
+    shown: Shown,
+    options: Options,
+    reports: Reports,
+}
 
-    /// The requested items of one table.
-    #[derive(Debug)]
-    pub struct Asked {
-        pub table: TableRef,
-        /// The items' keys.
-        pub keys: Vec<Item>,
-        /// The table's name as the request gives it.
-        name: String,
-        shown: Shown,
-        options: Options,
-        reports: Reports,
-    }
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct BatchGetItemRequest {
+    request_items: Option<BTreeMap<String, WireKeysAndAttributes>>,
+    #[serde(flatten)]
+    reports: WireReports,
+}
 
-    #[derive(Debug, Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Wire {
-        request_items: Option<BTreeMap<String, WireKeysAndAttributes>>,
-        #[serde(flatten)]
-        reports: WireReports,
-    }
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+struct WireKeysAndAttributes {
+    keys: Vec<WireItem>,
+    #[serde(flatten)]
+    options: Options,
+}
 
-    #[derive(Debug, Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    struct WireKeysAndAttributes {
-        keys: Vec<WireItem>,
-        #[serde(flatten)]
-        options: Options,
-    }
+/// The members beside a table's keys. `UnprocessedKeys` repeats them.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+#[serde(rename_all = "PascalCase")]
+struct Options {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    consistent_read: Option<bool>,
+    #[serde(flatten)]
+    shown: WireShown,
+}
 
-    /// The members beside a table's keys. `UnprocessedKeys` repeats them.
-    #[derive(Clone, Debug, Deserialize, Serialize)]
-    #[serde(rename_all = "PascalCase")]
-    struct Options {
-        #[serde(skip_serializing_if = "Option::is_none")]
-        consistent_read: Option<bool>,
-        #[serde(flatten)]
-        shown: WireShown,
-    }
+impl protocol::Input for BatchGetItem {
+    type Wire = BatchGetItemRequest;
 
-    impl protocol::Input for Input {
-        type Wire = Wire;
-
-        fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
-            let reports = wire.reports.check()?;
-            let tables = wire.request_items.ok_or_else(|| missing("requestItems"))?;
-            let tables = tables.into_iter().map(|(name, asked)| {
-                let keys = asked.keys.into_iter().map(wire::item);
-                let keys: Vec<Item> = keys.collect::<Result<_, _>>()?;
-                if (1..keys.len()).any(|at| keys[..at].contains(&keys[at])) {
-                    return Err(invalid("Provided list of item keys contains duplicates"));
-                }
-                Ok(Asked {
-                    table: TableRef::read(Some(name.clone()), caller)?,
-                    keys,
-                    name,
-                    shown: asked.options.shown.clone().check()?,
-                    options: asked.options,
-                    reports,
-                })
-            });
-            let tables: Vec<Asked> = tables.collect::<Result<_, _>>()?;
-            match tables.iter().map(|asked| asked.keys.len()).sum() {
-                0 => Err(missing("requestItems.member.keys")),
-                1..=KEYS_MAX => Ok(Input { tables }),
-                _ => Err(invalid("Too many items requested for the BatchGetItem call")),
+    fn check(request: Self::Wire, caller: &Caller) -> Result<Self, ApiError> {
+        let reports = request.reports.check()?;
+        let tables = request.request_items.ok_or_else(|| missing("requestItems"))?;
+        let tables = tables.into_iter().map(|(name, asked)| {
+            let keys = asked.keys.into_iter().map(wire::item);
+            let keys: Vec<Item> = keys.collect::<Result<_, _>>()?;
+            if (1..keys.len()).any(|at| keys[..at].contains(&keys[at])) {
+                return Err(invalid("Provided list of item keys contains duplicates"));
             }
-        }
-
-        fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
-            None
+            Ok(Asked {
+                table: TableRef::read(Some(name.clone()), caller)?,
+                keys,
+                name,
+                shown: asked.options.shown.clone().check()?,
+                options: asked.options,
+                reports,
+            })
+        });
+        let tables: Vec<Asked> = tables.collect::<Result<_, _>>()?;
+        match tables.iter().map(|asked| asked.keys.len()).sum() {
+            0 => Err(missing("requestItems.member.keys")),
+            1..=KEYS_MAX => Ok(BatchGetItem { tables }),
+            _ => Err(invalid("Too many items requested for the BatchGetItem call")),
         }
     }
 
-    /// The items that exist.
-    #[derive(Debug, Default, Serialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Output {
-        responses: BTreeMap<String, Vec<Json>>,
-        unprocessed_keys: BTreeMap<String, Unprocessed>,
-        #[serde(flatten)]
-        totals: Totals,
-        /// The length of the items that were added, including one that did not fit.
-        #[serde(skip)]
-        bytes: usize,
-    }
-
-    /// The keys of a table that the client has to ask for again.
-    #[derive(Debug, Serialize)]
-    #[serde(rename_all = "PascalCase")]
-    struct Unprocessed {
-        keys: Vec<Item>,
-        #[serde(flatten)]
-        options: Options,
-    }
-
-    impl Output {
-        /// Whether all further keys stay unprocessed, so that their items need not be read.
-        pub fn is_full(&self) -> bool {
-            self.bytes > BYTES_MAX
-        }
-
-        /// Adds the item of a key, if there is one. The key stays unprocessed if the reply is full.
-        pub fn add(&mut self, asked: &Asked, key: &Item, item: Option<Item>) {
-            let report = asked.reports.of_read(&asked.table, item.as_ref().map_or(0, item_bytes));
-            let item = item.map(|item| Json::of(&asked.shown.of(item)));
-            self.bytes += item.as_ref().map_or(0, Json::bytes);
-            if !self.is_full() {
-                self.responses.entry(asked.name.clone()).or_default().extend(item);
-                self.totals.add(&asked.table, report);
-                return;
-            }
-            let unprocessed = self.unprocessed_keys.entry(asked.name.clone());
-            let unprocessed = unprocessed.or_insert_with(|| Unprocessed {
-                keys: Vec::new(),
-                options: asked.options.clone(),
-            });
-            unprocessed.keys.push(key.clone());
-        }
+    fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+        None
     }
 }
 
-/// `BatchWriteItem`.
-pub mod batch_write_item {
-    use super::*;
+/// The items that exist.
+#[derive(Debug, Default, Serialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct BatchGetItemOutput {
+    responses: BTreeMap<String, Vec<Json>>,
+    unprocessed_keys: BTreeMap<String, Unprocessed>,
+    #[serde(flatten)]
+    totals: Totals,
+    /// The length of the items that were added, including one that did not fit.
+    #[serde(skip)]
+    bytes: usize,
+}
 
-    /// Writes of one request.
-    const WRITES_MAX: usize = 25;
+/// The keys of a table that the client has to ask for again.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "PascalCase")]
+struct Unprocessed {
+    keys: Vec<Item>,
+    #[serde(flatten)]
+    options: Options,
+}
 
-    /// Independent puts and deletes.
-    #[derive(Debug)]
-    pub struct Input {
-        /// By table.
-        pub tables: Vec<(TableRef, Vec<Write>)>,
-        /// What to return.
-        pub reports: Reports,
+impl BatchGetItemOutput {
+    /// Whether all further keys stay unprocessed, so that their items need not be read.
+    pub fn is_full(&self) -> bool {
+        self.bytes > BYTES_MAX
     }
 
-    #[derive(Debug, Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Wire {
-        request_items: Option<BTreeMap<String, Vec<WireWrite>>>,
-        #[serde(flatten)]
-        reports: WireReports,
+    /// Adds the item of a key, if there is one. The key stays unprocessed if the reply is full.
+    pub fn add(&mut self, asked: &Asked, key: &Item, item: Option<Item>) {
+        let report = asked.reports.of_read(&asked.table, item.as_ref().map_or(0, item_bytes));
+        let item = item.map(|item| Json::of(&asked.shown.of(item)));
+        self.bytes += item.as_ref().map_or(0, Json::bytes);
+        if !self.is_full() {
+            self.responses.entry(asked.name.clone()).or_default().extend(item);
+            self.totals.add(&asked.table, report);
+            return;
+        }
+        let unprocessed = self.unprocessed_keys.entry(asked.name.clone());
+        let unprocessed = unprocessed
+            .or_insert_with(|| Unprocessed { keys: Vec::new(), options: asked.options.clone() });
+        unprocessed.keys.push(key.clone());
     }
+}
 
-    #[derive(Debug, Deserialize)]
-    enum WireWrite {
-        PutRequest {
-            #[serde(rename = "Item")]
-            item: WireItem,
-        },
-        DeleteRequest {
-            #[serde(rename = "Key")]
-            key: WireItem,
-        },
-    }
+/// Writes of one request.
+const WRITES_MAX: usize = 25;
 
-    impl protocol::Input for Input {
-        type Wire = Wire;
+/// Independent puts and deletes.
+#[derive(Debug)]
+pub struct BatchWriteItem {
+    /// By table.
+    pub tables: Vec<(TableRef, Vec<Write>)>,
+    pub reports: Reports,
+}
 
-        fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
-            let reports = wire.reports.check()?;
-            let tables = wire.request_items.ok_or_else(|| missing("requestItems"))?;
-            let tables = tables.into_iter().map(|(name, writes)| {
-                let writes = writes.into_iter().map(|write| {
-                    Ok(Write {
-                        action: match write {
-                            WireWrite::PutRequest { item } => Action::Put(wire::item(item)?),
-                            WireWrite::DeleteRequest { key } => Action::Delete(wire::item(key)?),
-                        },
-                        condition: None,
-                        shows_item: false,
-                    })
-                });
-                Ok((TableRef::read(Some(name), caller)?, writes.collect::<Result<_, ApiError>>()?))
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct BatchWriteItemRequest {
+    request_items: Option<BTreeMap<String, Vec<BatchWriteRequest>>>,
+    #[serde(flatten)]
+    reports: WireReports,
+}
+
+#[derive(Debug, Deserialize)]
+enum BatchWriteRequest {
+    PutRequest {
+        #[serde(rename = "Item")]
+        item: WireItem,
+    },
+    DeleteRequest {
+        #[serde(rename = "Key")]
+        key: WireItem,
+    },
+}
+
+impl protocol::Input for BatchWriteItem {
+    type Wire = BatchWriteItemRequest;
+
+    fn check(request: Self::Wire, caller: &Caller) -> Result<Self, ApiError> {
+        let reports = request.reports.check()?;
+        let tables = request.request_items.ok_or_else(|| missing("requestItems"))?;
+        let tables = tables.into_iter().map(|(name, writes)| {
+            let writes = writes.into_iter().map(|write| {
+                Ok(Write {
+                    action: match write {
+                        BatchWriteRequest::PutRequest { item } => Action::Put(wire::item(item)?),
+                        BatchWriteRequest::DeleteRequest { key } => {
+                            Action::Delete(wire::item(key)?)
+                        }
+                    },
+                    condition: None,
+                    shows_item: false,
+                })
             });
-            let tables: Vec<(TableRef, Vec<Write>)> = tables.collect::<Result<_, ApiError>>()?;
-            match tables.iter().map(|(_, writes)| writes.len()).sum() {
-                0 => Err(missing("requestItems.member")),
-                1..=WRITES_MAX => Ok(Input { tables, reports }),
-                _ => Err(invalid("Too many items requested for the BatchWriteItem call")),
-            }
-        }
-
-        fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
-            None
+            Ok((TableRef::read(Some(name), caller)?, writes.collect::<Result<_, ApiError>>()?))
+        });
+        let tables: Vec<(TableRef, Vec<Write>)> = tables.collect::<Result<_, ApiError>>()?;
+        match tables.iter().map(|(_, writes)| writes.len()).sum() {
+            0 => Err(missing("requestItems.member")),
+            1..=WRITES_MAX => Ok(BatchWriteItem { tables, reports }),
+            _ => Err(invalid("Too many items requested for the BatchWriteItem call")),
         }
     }
 
-    /// The output after all writes were applied.
-    #[derive(Debug, Default, Serialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Output {
-        /// Always empty.
-        unprocessed_items: BTreeMap<String, ()>,
-        /// The reports on all writes.
-        #[serde(flatten)]
-        pub totals: Totals,
+    fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+        None
     }
+}
+
+/// The output after all writes were applied.
+#[derive(Debug, Default, Serialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct BatchWriteItemOutput {
+    /// Always empty.
+    unprocessed_items: BTreeMap<String, ()>,
+    /// The reports on all writes.
+    #[serde(flatten)]
+    pub totals: Totals,
 }

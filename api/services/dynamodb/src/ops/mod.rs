@@ -1,19 +1,19 @@
-//! One module per operation, grouped into files by subject. Each has an `Input` and an `Output`.
-//! `Wire` is the request before it is checked.
+//! The checked inputs of the operations, grouped into files by subject.
 
 mod batches;
 mod items;
 mod queries;
-mod table_settings;
+pub(crate) mod table_settings;
 mod tables;
 mod tags;
 mod transactions;
-pub mod update_table;
+mod update_table;
 
-pub use batches::*;
-pub use items::*;
-pub use queries::*;
-pub use table_settings::*;
-pub use tables::*;
-pub use tags::*;
-pub use transactions::*;
+pub use batches::{BatchGetItem, BatchGetItemOutput, BatchWriteItem, BatchWriteItemOutput};
+pub use items::{DeleteTableItem, GetItemOutput, GetTableItem, PutTableItem, UpdateTableItem};
+pub use queries::{QueryTable, ScanTable};
+pub use table_settings::{UpdateContinuousBackups, UpdateTimeToLive};
+pub use tables::{CreateTable, ListTables, NamedTable};
+pub use tags::{ListTableTags, TagTable, UntagTable};
+pub use transactions::{TransactGetItems, TransactGetItemsOutput, TransactWriteItems};
+pub use update_table::UpdateTable;

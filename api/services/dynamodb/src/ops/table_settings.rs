@@ -2,213 +2,131 @@
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use api_wire::protocol;
 use api_wire::sigv4::Caller;
+use api_wire::validation::FromRequest;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
-use crate::create_table::not_served;
-use crate::errors::{invalid, missing};
+use crate::errors::{invalid, missing, not_served};
 use crate::table::{TableRef, TableSettings};
+use crate::{
+    ContinuousBackupsDescription, ContinuousBackupsStatus, PointInTimeRecoveryDescription,
+    PointInTimeRecoveryStatus, TimeToLiveDescription, TimeToLiveStatus,
+    UpdateContinuousBackupsInput, UpdateTimeToLiveInput, UpdateTimeToLiveOutput,
+};
 
-/// `DescribeTimeToLive`.
-pub mod describe_time_to_live {
-    use super::*;
+/// A change of the attribute that holds an item's expiry time.
+#[derive(Debug)]
+pub struct UpdateTimeToLive {
+    pub table: TableRef,
+    specification: Specification,
+}
 
-    pub use crate::describe_table::Input;
+/// The model's `TimeToLiveSpecification`, in requests and responses.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct Specification {
+    attribute_name: String,
+    enabled: bool,
+}
 
-    /// The attribute that holds an item's expiry time.
-    #[derive(Debug, Serialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Output {
-        time_to_live_description: Description,
+impl FromRequest for UpdateTimeToLive {
+    type Request = UpdateTimeToLiveInput;
+
+    fn parse(request: UpdateTimeToLiveInput, caller: &Caller) -> Result<Self, ApiError> {
+        let specification = request.time_to_live_specification;
+        Ok(UpdateTimeToLive {
+            table: TableRef::read(request.table_name, caller)?,
+            specification: specification.ok_or_else(|| missing("timeToLiveSpecification"))?,
+        })
     }
 
-    #[derive(Debug, Serialize)]
-    #[serde(rename_all = "PascalCase")]
-    struct Description {
-        time_to_live_status: &'static str,
-        #[serde(skip_serializing_if = "Option::is_none")]
-        attribute_name: Option<String>,
+    fn arn<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+        Some(self.table.arn())
     }
+}
 
-    impl Output {
-        /// Builds the output from a table's settings.
-        pub fn new(settings: &TableSettings) -> Output {
-            let attribute_name = settings.time_to_live.clone();
-            let status = if attribute_name.is_some() { "ENABLED" } else { "DISABLED" };
-            Output {
-                time_to_live_description: Description {
-                    time_to_live_status: status,
-                    attribute_name,
-                },
+impl UpdateTimeToLive {
+    /// Changes a table's settings.
+    ///
+    /// # Errors
+    /// If the setting already has this value, or another attribute holds the expiry time.
+    pub fn change(&self, settings: &mut TableSettings) -> Result<(), ApiError> {
+        let (name, before) = (&self.specification.attribute_name, &settings.time_to_live);
+        settings.time_to_live = match (before, self.specification.enabled) {
+            (None, true) => Some(name.clone()),
+            (Some(before), false) if before == name => None,
+            (None, false) => return Err(invalid("TimeToLive is already disabled")),
+            (Some(before), true) if before == name => {
+                return Err(invalid("TimeToLive is already enabled"));
             }
-        }
-    }
-}
-
-/// `UpdateTimeToLive`.
-pub mod update_time_to_live {
-    use super::*;
-
-    /// A table's new setting.
-    #[derive(Debug)]
-    pub struct Input {
-        pub table: TableRef,
-        specification: Specification,
-    }
-
-    #[derive(Debug, Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Wire {
-        table_name: Option<String>,
-        time_to_live_specification: Option<Specification>,
-    }
-
-    /// The wire form of the setting, in requests and responses.
-    #[derive(Clone, Debug, Serialize, Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    struct Specification {
-        attribute_name: String,
-        enabled: bool,
-    }
-
-    impl protocol::Input for Input {
-        type Wire = Wire;
-
-        fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
-            let specification = wire.time_to_live_specification;
-            Ok(Input {
-                table: TableRef::read(wire.table_name, caller)?,
-                specification: specification.ok_or_else(|| missing("timeToLiveSpecification"))?,
-            })
-        }
-
-        fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
-            Some(self.table.arn())
-        }
-    }
-
-    impl Input {
-        /// Changes a table's settings.
-        ///
-        /// # Errors
-        /// If the setting already has this value, or another attribute holds the expiry time.
-        pub fn change(&self, settings: &mut TableSettings) -> Result<(), ApiError> {
-            let (name, before) = (&self.specification.attribute_name, &settings.time_to_live);
-            settings.time_to_live = match (before, self.specification.enabled) {
-                (None, true) => Some(name.clone()),
-                (Some(before), false) if before == name => None,
-                (None, false) => return Err(invalid("TimeToLive is already disabled")),
-                (Some(before), true) if before == name => {
-                    return Err(invalid("TimeToLive is already enabled"));
-                }
-                (Some(before), _) => {
-                    return Err(invalid(format!(
-                        "TimeToLive is active on a different AttributeName: current AttributeName is {before}"
-                    )));
-                }
-            };
-            Ok(())
-        }
-
-        /// The output after the change.
-        pub fn output(self) -> Output {
-            Output { time_to_live_specification: self.specification }
-        }
-    }
-
-    /// The setting as it is now.
-    #[derive(Debug, Serialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Output {
-        time_to_live_specification: Specification,
-    }
-}
-
-/// `DescribeContinuousBackups`.
-pub mod describe_continuous_backups {
-    use super::*;
-
-    pub use crate::describe_table::Input;
-
-    /// Point-in-time recovery is always off.
-    #[derive(Debug, Serialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Output {
-        continuous_backups_description: Description,
-    }
-
-    #[derive(Debug, Serialize)]
-    #[serde(rename_all = "PascalCase")]
-    struct Description {
-        continuous_backups_status: &'static str,
-        point_in_time_recovery_description: Recovery,
-    }
-
-    #[derive(Debug, Serialize)]
-    #[serde(rename_all = "PascalCase")]
-    struct Recovery {
-        point_in_time_recovery_status: &'static str,
-    }
-
-    impl Default for Output {
-        fn default() -> Output {
-            Output {
-                continuous_backups_description: Description {
-                    continuous_backups_status: "ENABLED",
-                    point_in_time_recovery_description: Recovery {
-                        point_in_time_recovery_status: "DISABLED",
-                    },
-                },
+            (Some(before), _) => {
+                return Err(invalid(format!(
+                    "TimeToLive is active on a different AttributeName: current AttributeName is {before}"
+                )));
             }
-        }
+        };
+        Ok(())
+    }
+
+    /// The output after the change.
+    pub fn output(self) -> UpdateTimeToLiveOutput {
+        UpdateTimeToLiveOutput { time_to_live_specification: Some(self.specification) }
     }
 }
 
-/// `UpdateContinuousBackups`. It only accepts that recovery is off, because tables keep no history.
-pub mod update_continuous_backups {
-    use super::*;
+impl TimeToLiveDescription {
+    pub fn new(settings: &TableSettings) -> TimeToLiveDescription {
+        let attribute_name = settings.time_to_live.clone();
+        let status = match attribute_name {
+            Some(_) => TimeToLiveStatus::Enabled,
+            None => TimeToLiveStatus::Disabled,
+        };
+        TimeToLiveDescription { time_to_live_status: Some(status), attribute_name }
+    }
+}
 
-    /// A table's new setting.
-    #[derive(Debug)]
-    pub struct Input {
-        pub table: TableRef,
+/// A request that leaves point-in-time recovery off. Tables keep no history, so it cannot be on.
+#[derive(Debug)]
+pub struct UpdateContinuousBackups {
+    pub table: TableRef,
+}
+
+/// The model's `PointInTimeRecoverySpecification`.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct RecoverySpecification {
+    point_in_time_recovery_enabled: bool,
+    recovery_period_in_days: Option<IgnoredAny>,
+}
+
+impl FromRequest for UpdateContinuousBackups {
+    type Request = UpdateContinuousBackupsInput;
+
+    fn parse(request: UpdateContinuousBackupsInput, caller: &Caller) -> Result<Self, ApiError> {
+        let specification = request.point_in_time_recovery_specification;
+        let specification =
+            specification.ok_or_else(|| missing("pointInTimeRecoverySpecification"))?;
+        let is_on = specification.point_in_time_recovery_enabled;
+        not_served("PointInTimeRecoveryEnabled", is_on.then_some(()))?;
+        not_served("RecoveryPeriodInDays", specification.recovery_period_in_days)?;
+        Ok(UpdateContinuousBackups { table: TableRef::read(request.table_name, caller)? })
     }
 
-    #[derive(Debug, Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Wire {
-        table_name: Option<String>,
-        point_in_time_recovery_specification: Option<Specification>,
+    fn arn<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+        Some(self.table.arn())
     }
+}
 
-    /// The wire form of the setting.
-    #[derive(Debug, Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    struct Specification {
-        point_in_time_recovery_enabled: bool,
-        recovery_period_in_days: Option<IgnoredAny>,
-    }
-
-    impl protocol::Input for Input {
-        type Wire = Wire;
-
-        fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
-            let specification = wire.point_in_time_recovery_specification;
-            let specification =
-                specification.ok_or_else(|| missing("pointInTimeRecoverySpecification"))?;
-            let is_on = specification.point_in_time_recovery_enabled;
-            not_served("PointInTimeRecoveryEnabled", is_on.then_some(()))?;
-            not_served("RecoveryPeriodInDays", specification.recovery_period_in_days)?;
-            Ok(Input { table: TableRef::read(wire.table_name, caller)? })
+impl ContinuousBackupsDescription {
+    /// The description of every table: point-in-time recovery is off.
+    pub fn without_recovery() -> ContinuousBackupsDescription {
+        ContinuousBackupsDescription {
+            continuous_backups_status: ContinuousBackupsStatus::Enabled,
+            point_in_time_recovery_description: Some(PointInTimeRecoveryDescription {
+                point_in_time_recovery_status: Some(PointInTimeRecoveryStatus::Disabled),
+                ..Default::default()
+            }),
         }
-
-        fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
-            Some(self.table.arn())
-        }
     }
-
-    /// The setting as it is now.
-    pub type Output = crate::describe_continuous_backups::Output;
 }

@@ -2,128 +2,70 @@
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use api_wire::protocol;
 use api_wire::sigv4::Caller;
-use api_wire::tags::to_list;
-use serde::{Deserialize, Serialize};
+use api_wire::validation::FromRequest;
 
+use crate::errors::invalid;
 use crate::table::TableRef;
-use crate::tags::{self, Tag, Tags};
+use crate::tags::{self, Tags};
+use crate::{ListTagsOfResourceInput, TagResourceInput, UntagResourceInput};
 
-/// `TagResource`.
-pub mod tag_resource {
-    use super::*;
-
-    /// New tags of a table.
-    #[derive(Debug)]
-    pub struct Input {
-        pub table: TableRef,
-        pub tags: Tags,
-    }
-
-    #[derive(Debug, Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Wire {
-        resource_arn: Option<String>,
-        #[serde(default)]
-        tags: Vec<Tag>,
-    }
-
-    impl protocol::Input for Input {
-        type Wire = Wire;
-
-        fn check(wire: Wire, _: &Caller) -> Result<Input, ApiError> {
-            Ok(Input { table: tags::resource(wire.resource_arn)?, tags: tags::check(wire.tags)? })
-        }
-
-        fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
-            Some(self.table.arn())
-        }
-    }
-
-    /// An empty output.
-    pub type Output = crate::Done;
+/// New tags of a table.
+#[derive(Debug)]
+pub struct TagTable {
+    pub table: TableRef,
+    pub tags: Tags,
 }
 
-/// `UntagResource`.
-pub mod untag_resource {
-    use super::*;
+impl FromRequest for TagTable {
+    type Request = TagResourceInput;
 
-    /// The tags to remove from a table.
-    #[derive(Debug)]
-    pub struct Input {
-        pub table: TableRef,
-        /// The tags' keys.
-        pub tag_keys: Vec<String>,
+    fn parse(request: TagResourceInput, _: &Caller) -> Result<Self, ApiError> {
+        let table = tags::resource(request.resource_arn)?;
+        Ok(TagTable { table, tags: tags::check(request.tags)? })
     }
 
-    #[derive(Debug, Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Wire {
-        resource_arn: Option<String>,
-        #[serde(default)]
-        tag_keys: Vec<String>,
+    fn arn<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+        Some(self.table.arn())
     }
-
-    impl protocol::Input for Input {
-        type Wire = Wire;
-
-        fn check(wire: Wire, _: &Caller) -> Result<Input, ApiError> {
-            Ok(Input { table: tags::resource(wire.resource_arn)?, tag_keys: wire.tag_keys })
-        }
-
-        fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
-            Some(self.table.arn())
-        }
-    }
-
-    /// An empty output.
-    pub type Output = crate::Done;
 }
 
-/// `ListTagsOfResource`. There is one page: tables have few tags.
-pub mod list_tags_of_resource {
-    use super::*;
-    use api_wire::tags::{Tag, Tags};
+/// The tags to remove from a table.
+#[derive(Debug)]
+pub struct UntagTable {
+    pub table: TableRef,
+    pub tag_keys: Vec<String>,
+}
 
-    /// The table whose tags are asked for.
-    #[derive(Debug)]
-    pub struct Input {
-        pub table: TableRef,
+impl FromRequest for UntagTable {
+    type Request = UntagResourceInput;
+
+    fn parse(request: UntagResourceInput, _: &Caller) -> Result<Self, ApiError> {
+        Ok(UntagTable { table: tags::resource(request.resource_arn)?, tag_keys: request.tag_keys })
     }
 
-    #[derive(Debug, Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Wire {
-        resource_arn: Option<String>,
-        next_token: Option<String>,
+    fn arn<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+        Some(self.table.arn())
     }
+}
 
-    impl protocol::Input for Input {
-        type Wire = Wire;
+/// The table whose tags are listed. There is only one page, because a table has few tags.
+#[derive(Debug)]
+pub struct ListTableTags {
+    pub table: TableRef,
+}
 
-        fn check(wire: Wire, _: &Caller) -> Result<Input, ApiError> {
-            if wire.next_token.is_some_and(|token| !token.is_empty()) {
-                return Err(crate::errors::invalid("The NextToken is not valid"));
-            }
-            Ok(Input { table: tags::resource(wire.resource_arn)? })
+impl FromRequest for ListTableTags {
+    type Request = ListTagsOfResourceInput;
+
+    fn parse(request: ListTagsOfResourceInput, _: &Caller) -> Result<Self, ApiError> {
+        if request.next_token.is_some_and(|token| !token.is_empty()) {
+            return Err(invalid("The NextToken is not valid"));
         }
-
-        fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
-            Some(self.table.arn())
-        }
+        Ok(ListTableTags { table: tags::resource(request.resource_arn)? })
     }
 
-    #[derive(Debug, Serialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Output {
-        tags: Vec<Tag>,
-    }
-
-    impl Output {
-        /// Builds the output from these tags.
-        pub fn new(tags: Tags) -> Output {
-            Output { tags: to_list(tags) }
-        }
+    fn arn<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+        Some(self.table.arn())
     }
 }

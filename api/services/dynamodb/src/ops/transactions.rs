@@ -7,226 +7,207 @@ use api_wire::protocol;
 use api_wire::sigv4::Caller;
 use serde::{Deserialize, Serialize};
 
+use super::items::{Shown, WireShown};
 use crate::errors::{invalid, invalid_parameters, length_not_within, missing};
-use crate::get_item::{Shown, WireShown};
 use crate::item::parameters::Parameters;
 use crate::item::reports::WireReports;
 use crate::item::{Action, Reports, Totals, Write};
 use crate::table::TableRef;
-use crate::transact_write_items::WRITES_MAX;
 use crate::transaction::check_total;
 use crate::value::wire::{self, WireItem};
 use crate::value::{Item, item_bytes};
 
-/// `TransactGetItems`.
-pub mod transact_get_items {
-    use super::*;
+/// The most reads or writes in one transaction.
+const ITEMS_MAX: usize = 100;
 
-    /// The items to read from one consistent snapshot.
-    #[derive(Debug)]
-    pub struct Input {
-        /// The items.
-        pub items: Vec<Asked>,
-    }
+/// The items to read from one consistent snapshot.
+#[derive(Debug)]
+pub struct TransactGetItems {
+    pub items: Vec<Asked>,
+}
 
-    /// A requested item.
-    #[derive(Debug)]
-    pub struct Asked {
-        /// Its table.
-        pub table: TableRef,
-        /// Its key.
-        pub key: Item,
-        shown: Shown,
-        reports: Reports,
-    }
+/// A requested item.
+#[derive(Debug)]
+pub struct Asked {
+    pub table: TableRef,
+    pub key: Item,
+    shown: Shown,
+    reports: Reports,
+}
 
-    #[derive(Debug, Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Wire {
-        transact_items: Option<Vec<WireItems>>,
-        #[serde(flatten)]
-        reports: WireReports,
-    }
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct TransactGetItemsRequest {
+    transact_items: Option<Vec<TransactGetItem>>,
+    #[serde(flatten)]
+    reports: WireReports,
+}
 
-    #[derive(Debug, Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    struct WireItems {
-        get: WireGet,
-    }
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+struct TransactGetItem {
+    get: GetRequest,
+}
 
-    #[derive(Debug, Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    struct WireGet {
-        table_name: Option<String>,
-        key: Option<WireItem>,
-        #[serde(flatten)]
-        shown: WireShown,
-    }
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+struct GetRequest {
+    table_name: Option<String>,
+    key: Option<WireItem>,
+    #[serde(flatten)]
+    shown: WireShown,
+}
 
-    impl protocol::Input for Input {
-        type Wire = Wire;
+impl protocol::Input for TransactGetItems {
+    type Wire = TransactGetItemsRequest;
 
-        fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
-            let reports = wire.reports.check()?;
-            let items = wire.transact_items.ok_or_else(|| missing("transactItems"))?;
-            if !(1..=WRITES_MAX).contains(&items.len()) {
-                return Err(length_not_within("transactItems", 1, WRITES_MAX));
-            }
-            let items = items.into_iter().map(|WireItems { get }| {
-                let key = get.key.ok_or_else(|| missing("transactItems.member.get.key"))?;
-                Ok(Asked {
-                    table: TableRef::read(get.table_name, caller)?,
-                    key: wire::item(key)?,
-                    shown: get.shown.check()?,
-                    reports,
-                })
-            });
-            Ok(Input { items: items.collect::<Result<_, ApiError>>()? })
+    fn check(request: Self::Wire, caller: &Caller) -> Result<Self, ApiError> {
+        let reports = request.reports.check()?;
+        let items = request.transact_items.ok_or_else(|| missing("transactItems"))?;
+        if !(1..=ITEMS_MAX).contains(&items.len()) {
+            return Err(length_not_within("transactItems", 1, ITEMS_MAX));
         }
-
-        fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
-            None
-        }
+        let items = items.into_iter().map(|TransactGetItem { get }| {
+            let key = get.key.ok_or_else(|| missing("transactItems.member.get.key"))?;
+            Ok(Asked {
+                table: TableRef::read(get.table_name, caller)?,
+                key: wire::item(key)?,
+                shown: get.shown.check()?,
+                reports,
+            })
+        });
+        Ok(TransactGetItems { items: items.collect::<Result<_, ApiError>>()? })
     }
 
-    /// The items, in the order in which they were asked for.
-    #[derive(Debug, Default, PartialEq, Serialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Output {
-        responses: Vec<Response>,
-        #[serde(flatten)]
-        totals: Totals,
-        #[serde(skip)]
-        bytes: usize,
-    }
-
-    #[derive(Debug, PartialEq, Eq, Serialize)]
-    #[serde(rename_all = "PascalCase")]
-    struct Response {
-        /// None if there is no such item.
-        #[serde(skip_serializing_if = "Option::is_none")]
-        item: Option<Json>,
-    }
-
-    impl Output {
-        /// Adds what was found for the next item.
-        ///
-        /// # Errors
-        /// `ValidationException` if the items are too large for one transaction.
-        pub fn add(&mut self, asked: &Asked, item: Option<Item>) -> Result<(), ApiError> {
-            let report = asked.reports.of_read(&asked.table, item.as_ref().map_or(0, item_bytes));
-            self.totals.add(&asked.table, report.times(4.0));
-            let item = item.map(|item| Json::of(&asked.shown.of(item)));
-            self.bytes += item.as_ref().map_or(0, Json::bytes);
-            self.responses.push(Response { item });
-            check_total(self.bytes)
-        }
+    fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+        None
     }
 }
 
-/// `TransactWriteItems`.
-pub mod transact_write_items {
-    use super::*;
+/// The items, in the order in which they were asked for.
+#[derive(Debug, Default, PartialEq, Serialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct TransactGetItemsOutput {
+    responses: Vec<ItemResponse>,
+    #[serde(flatten)]
+    totals: Totals,
+    #[serde(skip)]
+    bytes: usize,
+}
 
-    /// Writes of one transaction.
-    pub(crate) const WRITES_MAX: usize = 100;
+#[derive(Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "PascalCase")]
+struct ItemResponse {
+    /// None if there is no such item.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    item: Option<Json>,
+}
 
-    /// Writes that are applied atomically.
-    #[derive(Debug)]
-    pub struct Input {
-        /// Each with its table.
-        pub writes: Vec<(TableRef, Write)>,
-        /// Requests with the same token take effect once.
-        pub token: Option<String>,
-        /// What to return.
-        pub reports: Reports,
+impl TransactGetItemsOutput {
+    /// Adds what was found for the next item.
+    ///
+    /// # Errors
+    /// `ValidationException` if the items are too large for one transaction.
+    pub fn add(&mut self, asked: &Asked, item: Option<Item>) -> Result<(), ApiError> {
+        let report = asked.reports.of_read(&asked.table, item.as_ref().map_or(0, item_bytes));
+        self.totals.add(&asked.table, report.times(4.0));
+        let item = item.map(|item| Json::of(&asked.shown.of(item)));
+        self.bytes += item.as_ref().map_or(0, Json::bytes);
+        self.responses.push(ItemResponse { item });
+        check_total(self.bytes)
+    }
+}
+
+/// Writes that are applied atomically.
+#[derive(Debug)]
+pub struct TransactWriteItems {
+    /// Each with its table.
+    pub writes: Vec<(TableRef, Write)>,
+    /// Requests with the same token take effect once.
+    pub token: Option<String>,
+    pub reports: Reports,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct TransactWriteItemsRequest {
+    transact_items: Option<Vec<TransactWriteItem>>,
+    #[serde(flatten)]
+    reports: WireReports,
+    client_request_token: Option<String>,
+}
+
+/// Exactly one of these members must be set.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+struct TransactWriteItem {
+    condition_check: Option<WriteRequest>,
+    put: Option<WriteRequest>,
+    delete: Option<WriteRequest>,
+    update: Option<WriteRequest>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+struct WriteRequest {
+    table_name: Option<String>,
+    item: Option<WireItem>,
+    key: Option<WireItem>,
+    #[serde(flatten)]
+    parameters: Parameters,
+}
+
+impl protocol::Input for TransactWriteItems {
+    type Wire = TransactWriteItemsRequest;
+
+    fn check(request: Self::Wire, caller: &Caller) -> Result<Self, ApiError> {
+        let reports = request.reports.check()?;
+        let items = request.transact_items.ok_or_else(|| missing("transactItems"))?;
+        if !(1..=ITEMS_MAX).contains(&items.len()) {
+            return Err(length_not_within("transactItems", 1, ITEMS_MAX));
+        }
+        let writes = items.into_iter().map(|item| item.check(caller));
+        Ok(TransactWriteItems {
+            writes: writes.collect::<Result<_, _>>()?,
+            token: request.client_request_token,
+            reports,
+        })
     }
 
-    #[derive(Debug, Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Wire {
-        transact_items: Option<Vec<WireItems>>,
-        #[serde(flatten)]
-        reports: WireReports,
-        client_request_token: Option<String>,
+    fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+        None
     }
+}
 
-    /// Exactly one of these members must be set.
-    #[derive(Debug, Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    struct WireItems {
-        condition_check: Option<WireWrite>,
-        put: Option<WireWrite>,
-        delete: Option<WireWrite>,
-        update: Option<WireWrite>,
-    }
-
-    #[derive(Debug, Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    struct WireWrite {
-        table_name: Option<String>,
-        item: Option<WireItem>,
-        key: Option<WireItem>,
-        #[serde(flatten)]
-        parameters: Parameters,
-    }
-
-    impl protocol::Input for Input {
-        type Wire = Wire;
-
-        fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
-            let reports = wire.reports.check()?;
-            let items = wire.transact_items.ok_or_else(|| missing("transactItems"))?;
-            if !(1..=WRITES_MAX).contains(&items.len()) {
-                return Err(length_not_within("transactItems", 1, WRITES_MAX));
+impl TransactWriteItem {
+    fn check(self, caller: &Caller) -> Result<(TableRef, Write), ApiError> {
+        let one = "TransactItems can only contain one of Check, Put, Update or Delete";
+        let kinds = [self.condition_check, self.put, self.delete, self.update];
+        let mut given = kinds.into_iter().enumerate();
+        let mut given = given.by_ref().filter_map(|(kind, write)| Some((kind, write?)));
+        let (Some((kind, request)), None) = (given.next(), given.next()) else {
+            return Err(invalid(one));
+        };
+        let checked = request.parameters.check()?;
+        let named =
+            |item: Option<WireItem>, member| wire::item(item.ok_or_else(|| missing(member))?);
+        let update = checked.update;
+        let action = match kind {
+            0 if checked.condition.is_none() => {
+                return Err(missing("transactItems.member.conditionCheck.conditionExpression"));
             }
-            let writes = items.into_iter().map(|item| item.check(caller));
-            Ok(Input {
-                writes: writes.collect::<Result<_, _>>()?,
-                token: wire.client_request_token,
-                reports,
-            })
-        }
-
-        fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
-            None
-        }
+            0 => Action::Check(named(request.key, "transactItems.member.conditionCheck.key")?),
+            1 => Action::Put(named(request.item, "transactItems.member.put.item")?),
+            2 => Action::Delete(named(request.key, "transactItems.member.delete.key")?),
+            _ => {
+                let key = named(request.key, "transactItems.member.update.key")?;
+                let update = update.ok_or_else(|| {
+                    invalid_parameters("An update of a transaction needs an UpdateExpression")
+                })?;
+                Action::Update(key, update)
+            }
+        };
+        let write = Write { action, condition: checked.condition, shows_item: checked.shows_item };
+        Ok((TableRef::read(request.table_name, caller)?, write))
     }
-
-    impl WireItems {
-        fn check(self, caller: &Caller) -> Result<(TableRef, Write), ApiError> {
-            let one = "TransactItems can only contain one of Check, Put, Update or Delete";
-            let kinds = [self.condition_check, self.put, self.delete, self.update];
-            let mut given = kinds.into_iter().enumerate();
-            let mut given = given.by_ref().filter_map(|(kind, write)| Some((kind, write?)));
-            let (Some((kind, wire)), None) = (given.next(), given.next()) else {
-                return Err(invalid(one));
-            };
-            let checked = wire.parameters.check()?;
-            let named =
-                |item: Option<WireItem>, member| wire::item(item.ok_or_else(|| missing(member))?);
-            let update = checked.update;
-            let action = match kind {
-                0 if checked.condition.is_none() => {
-                    return Err(missing("transactItems.member.conditionCheck.conditionExpression"));
-                }
-                0 => Action::Check(named(wire.key, "transactItems.member.conditionCheck.key")?),
-                1 => Action::Put(named(wire.item, "transactItems.member.put.item")?),
-                2 => Action::Delete(named(wire.key, "transactItems.member.delete.key")?),
-                _ => {
-                    let key = named(wire.key, "transactItems.member.update.key")?;
-                    let update = update.ok_or_else(|| {
-                        invalid_parameters("An update of a transaction needs an UpdateExpression")
-                    })?;
-                    Action::Update(key, update)
-                }
-            };
-            let write =
-                Write { action, condition: checked.condition, shows_item: checked.shows_item };
-            Ok((TableRef::read(wire.table_name, caller)?, write))
-        }
-    }
-
-    /// The reports on all writes.
-    pub type Output = Totals;
 }

@@ -7,24 +7,24 @@ use api_wire::sigv4::Caller;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
-use crate::create_table::{self, StreamSpecification, not_served, throughput};
-use crate::errors::{invalid, invalid_parameters};
+use super::tables::throughput;
+use crate::errors::{invalid, invalid_parameters, not_served};
 use crate::table::capacity::{OnDemand, Throughput, Warm};
-use crate::table::encryption::SseSpecification;
 use crate::table::index::Index;
 use crate::table::keys::AttributeDefinition;
 use crate::table::{TableRef, TableSettings};
+use crate::{SseSpecification, StreamSpecification};
 
 /// Changes of a table.
 #[derive(Debug)]
-pub struct Input {
+pub struct UpdateTable {
     pub table: TableRef,
     changes: Changes,
 }
 
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub struct Wire {
+pub struct UpdateTableRequest {
     table_name: Option<String>,
     stream_specification: Option<StreamSpecification>,
     replica_updates: Option<IgnoredAny>,
@@ -38,7 +38,7 @@ pub struct Wire {
 }
 
 /// The changes. Omitted settings stay unchanged.
-#[derive(Clone, Debug, Deserialize)]
+#[derive(Debug, Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct Changes {
     #[serde(default)]
@@ -78,21 +78,24 @@ struct IndexName {
     index_name: String,
 }
 
-impl protocol::Input for Input {
-    type Wire = Wire;
+impl protocol::Input for UpdateTable {
+    type Wire = UpdateTableRequest;
 
-    fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
-        StreamSpecification::check(wire.stream_specification.as_ref())?;
-        not_served("ReplicaUpdates", wire.replica_updates)?;
-        not_served("GlobalTableWitnessUpdates", wire.global_table_witness_updates)?;
-        not_served("VectorIndexUpdates", wire.vector_index_updates)?;
-        let consistency = wire.multi_region_consistency;
+    fn check(request: Self::Wire, caller: &Caller) -> Result<Self, ApiError> {
+        StreamSpecification::check(request.stream_specification.as_ref())?;
+        not_served("ReplicaUpdates", request.replica_updates)?;
+        not_served("GlobalTableWitnessUpdates", request.global_table_witness_updates)?;
+        not_served("VectorIndexUpdates", request.vector_index_updates)?;
+        let consistency = request.multi_region_consistency;
         not_served("MultiRegionConsistency", consistency.filter(|mode| mode != "EVENTUAL"))?;
-        let mode = wire.global_table_settings_replication_mode;
+        let mode = request.global_table_settings_replication_mode;
         not_served("GlobalTableSettingsReplicationMode", mode.filter(|mode| mode != "DISABLED"))?;
-        let protection = wire.disassociation_protection_enabled;
+        let protection = request.disassociation_protection_enabled;
         not_served("DisassociationProtectionEnabled", protection.filter(|is_on| *is_on))?;
-        Ok(Input { table: TableRef::read(wire.table_name, caller)?, changes: wire.changes })
+        Ok(UpdateTable {
+            table: TableRef::read(request.table_name, caller)?,
+            changes: request.changes,
+        })
     }
 
     fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
@@ -100,19 +103,19 @@ impl protocol::Input for Input {
     }
 }
 
-impl Input {
+impl UpdateTable {
     /// Changes a table's settings.
     ///
     /// # Errors
     /// If the changes do not fit the table.
     pub fn change(&self, settings: &mut TableSettings) -> Result<(), ApiError> {
-        let changes = self.changes.clone();
-        for definition in changes.attribute_definitions {
+        let changes = &self.changes;
+        for definition in &changes.attribute_definitions {
             let known = &mut settings.attribute_definitions;
             let name = &definition.attribute_name;
             match known.iter().find(|known| known.attribute_name == *name) {
-                None => known.push(definition),
-                Some(known) if *known == definition => {}
+                None => known.push(definition.clone()),
+                Some(known) if known == definition => {}
                 Some(_) => {
                     return Err(invalid_parameters(format!(
                         "Attribute {name} is defined with another type"
@@ -128,17 +131,17 @@ impl Input {
         }
         OnDemand::change(&mut settings.on_demand_throughput, changes.on_demand_throughput);
         Warm::change(&mut settings.warm_throughput, changes.warm_throughput);
-        if let Some(specification) = changes.sse_specification {
+        if let Some(specification) = &changes.sse_specification {
             settings.has_kms_key = specification.asks_for_key()?;
         }
-        if let Some(class) = changes.table_class {
-            settings.table_class = Some(class);
+        if let Some(class) = &changes.table_class {
+            settings.table_class = Some(class.clone());
         }
         if let Some(is_on) = changes.deletion_protection_enabled {
             settings.deletion_protection_enabled = is_on;
         }
-        for update in changes.global_secondary_index_updates {
-            change_index(&mut settings.global_secondary_indexes, update)?;
+        for update in &changes.global_secondary_index_updates {
+            change_index(&mut settings.global_secondary_indexes, update.clone())?;
         }
         if settings.provisioned_throughput.is_none() {
             for index in &mut settings.global_secondary_indexes {
@@ -186,6 +189,3 @@ fn change_index(indexes: &mut Vec<Index>, update: IndexUpdate) -> Result<(), Api
     }
     Ok(())
 }
-
-/// The table as it is now.
-pub type Output = create_table::Output;

@@ -23,7 +23,7 @@ pub struct Throughput {
 /// `OnDemandThroughput`: the most that an on-demand table is to serve.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub(crate) struct OnDemand {
+pub struct OnDemand {
     #[serde(skip_serializing_if = "Option::is_none")]
     max_read_request_units: Option<i64>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -33,18 +33,9 @@ pub(crate) struct OnDemand {
 /// `WarmThroughput` as requested: what a table is to serve without scaling first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub(crate) struct Warm {
+pub struct Warm {
     read_units_per_second: Option<i64>,
     write_units_per_second: Option<i64>,
-}
-
-/// `WarmThroughput` as described. Terraform waits for its status.
-#[derive(Debug, Serialize)]
-#[serde(rename_all = "PascalCase")]
-pub(super) struct WarmDescription {
-    read_units_per_second: i64,
-    write_units_per_second: i64,
-    status: &'static str,
 }
 
 impl OnDemand {
@@ -73,19 +64,16 @@ impl Warm {
     }
 }
 
-impl WarmDescription {
-    /// The requested units, but at least the provisioned ones, or those of an on-demand table.
-    pub(super) fn new(warm: Option<Warm>, provisioned: Option<Throughput>) -> WarmDescription {
-        let (read, write) = provisioned.map_or(ON_DEMAND_WARM, |units| {
-            (units.read_capacity_units, units.write_capacity_units)
-        });
-        let warm = warm.unwrap_or_default();
-        WarmDescription {
-            read_units_per_second: read.max(warm.read_units_per_second.unwrap_or(0)),
-            write_units_per_second: write.max(warm.write_units_per_second.unwrap_or(0)),
-            status: "ACTIVE",
-        }
-    }
+/// The warm read and write units of checked settings. They are the requested units, but at least
+/// the provisioned ones, or those of an on-demand table.
+pub(super) fn warm_units(warm: Option<Warm>, provisioned: Option<Throughput>) -> (u64, u64) {
+    let (read, write) = provisioned
+        .map_or(ON_DEMAND_WARM, |units| (units.read_capacity_units, units.write_capacity_units));
+    let warm = warm.unwrap_or_default();
+    (
+        read.max(warm.read_units_per_second.unwrap_or(0)).cast_unsigned(),
+        write.max(warm.write_units_per_second.unwrap_or(0)).cast_unsigned(),
+    )
 }
 
 /// Rejects negative units with a `ValidationException`.

@@ -2,7 +2,7 @@
 
 use api_dynamodb::item::{Find, Page, Pager, Places};
 use api_dynamodb::table::TableRef;
-use api_dynamodb::{errors, query, scan};
+use api_dynamodb::{QueryTable, ScanTable, errors};
 
 use super::pending::visible_record;
 use super::records::{Record, list_records, write_records};
@@ -13,7 +13,7 @@ use crate::view::TableView;
 const DECISION_SECONDS: u64 = 3_600;
 
 /// Reads all candidate items, because tables are small.
-pub(super) async fn query(context: &Context<'_>, input: query::Input) -> Result<Page> {
+pub(super) async fn query(context: &Context<'_>, input: QueryTable) -> Result<Page> {
     let (table, places) = table(context, &input.table, &input.find).await?;
     let mut pager = input.find.pager(&table.settings, now_seconds(context))?;
     let mut left = places;
@@ -23,7 +23,7 @@ pub(super) async fn query(context: &Context<'_>, input: query::Input) -> Result<
     Ok(pager.finish(&table.table, false))
 }
 
-pub(super) async fn scan(context: &Context<'_>, input: scan::Input) -> Result<Page> {
+pub(super) async fn scan(context: &Context<'_>, input: ScanTable) -> Result<Page> {
     let (table, places) = table(context, &input.table, &input.find).await?;
     let mut pager = input.find.pager(&table.settings, now_seconds(context))?;
     let mut left = places;

@@ -1,26 +1,26 @@
 //! GetItem, BatchGetItem and TransactGetItems.
 
 use api_dynamodb::value::Item;
-use api_dynamodb::{batch_get_item, errors, get_item, transact_get_items};
+use api_dynamodb::{
+    BatchGetItem, BatchGetItemOutput, GetItemOutput, GetTableItem, TransactGetItems,
+    TransactGetItemsOutput, errors,
+};
 
 use super::find::drop_records;
 use super::pending::visible_record_at;
 use super::{Context, Known, REREADS_MAX, Result, find_table, gives_up, now_seconds};
 
-pub(super) async fn get_item(
-    context: &Context<'_>,
-    input: get_item::Input,
-) -> Result<get_item::Output> {
+pub(super) async fn get_item(context: &Context<'_>, input: GetTableItem) -> Result<GetItemOutput> {
     let table = find_table(context, &input.table, errors::no_such_table).await?;
     let (_, item) = read_item(context, &table, &input.key).await?;
-    Ok(get_item::Output::new(&input, item))
+    Ok(GetItemOutput::new(&input, item))
 }
 
 pub(super) async fn batch_get_item(
     context: &Context<'_>,
-    input: batch_get_item::Input,
-) -> Result<batch_get_item::Output> {
-    let mut output = batch_get_item::Output::default();
+    input: BatchGetItem,
+) -> Result<BatchGetItemOutput> {
+    let mut output = BatchGetItemOutput::default();
     for asked in &input.tables {
         let table = find_table(context, &asked.table, errors::no_such_table).await?;
         for key in &asked.keys {
@@ -37,15 +37,15 @@ pub(super) async fn batch_get_item(
 /// Reads until two consecutive passes match, which proves that they form a consistent snapshot.
 pub(super) async fn transact_get_items(
     context: &Context<'_>,
-    input: transact_get_items::Input,
-) -> Result<transact_get_items::Output> {
+    input: TransactGetItems,
+) -> Result<TransactGetItemsOutput> {
     let mut tables = Vec::new();
     for asked in &input.items {
         tables.push(find_table(context, &asked.table, errors::no_such_table).await?);
     }
     let mut before = None;
     for _ in 0..REREADS_MAX {
-        let (mut versions, mut output) = (Vec::new(), transact_get_items::Output::default());
+        let (mut versions, mut output) = (Vec::new(), TransactGetItemsOutput::default());
         for (asked, table) in input.items.iter().zip(&tables) {
             let (version, item) = read_item(context, table, &asked.key).await?;
             versions.push(version);

@@ -1,4 +1,4 @@
-//! The table of operation handlers, and their shared helpers.
+//! The operation handlers, each named after its operation, and their shared helpers.
 
 use std::sync::Arc;
 
@@ -19,6 +19,14 @@ mod tags;
 mod transact_write_items;
 mod write_item;
 
+// `with_handlers!` finds each handler by the name of its operation.
+use find::*;
+use get_items::*;
+use tables::*;
+use tags::*;
+use transact_write_items::*;
+use write_item::*;
+
 type Context<'a> = node_core::service::Context<'a, DynamoDb>;
 type Result<T> = std::result::Result<T, ApiError>;
 
@@ -26,31 +34,9 @@ type Result<T> = std::result::Result<T, ApiError>;
 /// a version conflict are retried by `retry_conflicts` instead.
 const REREADS_MAX: usize = 256;
 
-node_core::handlers! {
+api_dynamodb::with_handlers!(node_core::handlers! {
     DynamoDb serves api_dynamodb;
-    BatchGetItem => get_items::batch_get_item,
-    BatchWriteItem => write_item::batch_write_item,
-    CreateTable => tables::create_table,
-    DeleteItem => write_item::delete_item,
-    DeleteTable => tables::delete_table,
-    DescribeContinuousBackups => tables::describe_continuous_backups,
-    DescribeTable => tables::describe_table,
-    DescribeTimeToLive => tables::describe_time_to_live,
-    GetItem => get_items::get_item,
-    ListTables => tables::list_tables,
-    ListTagsOfResource => tags::list_tags_of_resource,
-    PutItem => write_item::put_item,
-    Query => find::query,
-    Scan => find::scan,
-    TagResource => tags::tag_resource,
-    TransactGetItems => get_items::transact_get_items,
-    TransactWriteItems => transact_write_items::transact_write_items,
-    UntagResource => tags::untag_resource,
-    UpdateContinuousBackups => tables::update_continuous_backups,
-    UpdateItem => write_item::update_item,
-    UpdateTable => tables::update_table,
-    UpdateTimeToLive => tables::update_time_to_live,
-}
+});
 
 /// An existing table with its parsed settings.
 #[derive(Clone)]

@@ -1,10 +1,7 @@
 //! Creates, deletes, lists and configures tables.
 
-use api_dynamodb::table::{Contents, TableDescription, TableRef, TableSettings};
-use api_dynamodb::{
-    create_table, delete_table, describe_continuous_backups, describe_table, describe_time_to_live,
-    errors, list_tables, update_continuous_backups, update_table, update_time_to_live,
-};
+use api_dynamodb::table::{Contents, TableRef, TableSettings};
+use api_dynamodb::*;
 use api_wire::error;
 use api_wire::types::MessageId;
 use node_core::service::create::create_once_free;
@@ -21,8 +18,8 @@ use crate::view::{TableView, table_key};
 /// recognizes the table that it created.
 pub(super) async fn create_table(
     context: &Context<'_>,
-    input: create_table::Input,
-) -> Result<create_table::Output> {
+    input: CreateTable,
+) -> Result<CreateTableOutput> {
     let id = context.invocation[..].try_into();
     let id = MessageId(id.map_err(|_| unexpected_reply(&context.invocation))?);
     let settings = input.settings.with_id(id);
@@ -42,15 +39,15 @@ pub(super) async fn create_table(
     let missing = error::internal_failure;
     let record = create_once_free(context, invocation, create, exists, missing).await?;
     let (created, contents) = (record.created_ms, Contents::default());
-    Ok(create_table::Output {
-        table_description: TableDescription::new(&input.table, settings, created, contents),
+    Ok(CreateTableOutput {
+        table_description: Some(TableDescription::new(&input.table, settings, created, contents)),
     })
 }
 
 pub(super) async fn delete_table(
     context: &Context<'_>,
-    input: delete_table::Input,
-) -> Result<delete_table::Output> {
+    input: NamedTable,
+) -> Result<DeleteTableOutput> {
     let table = current_table(context, &input.table).await?;
     if table.settings.deletion_protection_enabled {
         return Err(errors::invalid(
@@ -68,7 +65,7 @@ pub(super) async fn delete_table(
     let delete = CatalogOp::DeleteResource(table_key(&input.table));
     match context.catalog_answer(delete).await? {
         CatalogAnswer::Done(_) => {
-            Ok(delete_table::Output { table_description: description.deleted() })
+            Ok(DeleteTableOutput { table_description: Some(description.deleted()) })
         }
         CatalogAnswer::Rejected(rejection)
             if rejection.reason() == RejectionReason::NoSuchResource =>
@@ -81,10 +78,10 @@ pub(super) async fn delete_table(
 
 pub(super) async fn describe_table(
     context: &Context<'_>,
-    input: describe_table::Input,
-) -> Result<describe_table::Output> {
+    input: NamedTable,
+) -> Result<DescribeTableOutput> {
     let table = current_table(context, &input.table).await?;
-    Ok(describe_table::Output { table: table_description(context, &table).await? })
+    Ok(DescribeTableOutput { table: Some(table_description(context, &table).await?) })
 }
 
 /// Builds a table's API description.
@@ -105,8 +102,8 @@ fn described(table: &Known, contents: Contents) -> TableDescription {
 
 pub(super) async fn list_tables(
     context: &Context<'_>,
-    input: list_tables::Input,
-) -> Result<list_tables::Output> {
+    input: ListTables,
+) -> Result<ListTablesOutput> {
     context.catch_up().await?;
     let first = context.own_key(ResourceType::Table, "");
     let names = context.backend.catalog.read(|catalog| {
@@ -114,16 +111,16 @@ pub(super) async fn list_tables(
         let names = found.filter_map(|record| Some(record.key.as_ref()?.name.clone()));
         names.take(input.limit + 1).collect()
     });
-    Ok(list_tables::Output::new(&input, names))
+    Ok(input.output(names))
 }
 
 /// Indexes are available immediately, because they are views of the table.
 pub(super) async fn update_table(
     context: &Context<'_>,
-    input: update_table::Input,
-) -> Result<update_table::Output> {
+    input: UpdateTable,
+) -> Result<UpdateTableOutput> {
     let table = change_table(context, &input.table, |settings| input.change(settings)).await?;
-    Ok(update_table::Output { table_description: table_description(context, &table).await? })
+    Ok(UpdateTableOutput { table_description: Some(table_description(context, &table).await?) })
 }
 
 /// Changes a table's settings and returns the updated table.
@@ -145,32 +142,38 @@ async fn change_table(
 
 pub(super) async fn describe_continuous_backups(
     context: &Context<'_>,
-    input: describe_continuous_backups::Input,
-) -> Result<describe_continuous_backups::Output> {
+    input: NamedTable,
+) -> Result<DescribeContinuousBackupsOutput> {
     current_table(context, &input.table).await?;
-    Ok(describe_continuous_backups::Output::default())
+    Ok(DescribeContinuousBackupsOutput {
+        continuous_backups_description: Some(ContinuousBackupsDescription::without_recovery()),
+    })
 }
 
 pub(super) async fn update_continuous_backups(
     context: &Context<'_>,
-    input: update_continuous_backups::Input,
-) -> Result<update_continuous_backups::Output> {
+    input: UpdateContinuousBackups,
+) -> Result<UpdateContinuousBackupsOutput> {
     current_table(context, &input.table).await?;
-    Ok(update_continuous_backups::Output::default())
+    Ok(UpdateContinuousBackupsOutput {
+        continuous_backups_description: Some(ContinuousBackupsDescription::without_recovery()),
+    })
 }
 
 pub(super) async fn describe_time_to_live(
     context: &Context<'_>,
-    input: describe_time_to_live::Input,
-) -> Result<describe_time_to_live::Output> {
+    input: NamedTable,
+) -> Result<DescribeTimeToLiveOutput> {
     let table = current_table(context, &input.table).await?;
-    Ok(describe_time_to_live::Output::new(&table.settings))
+    Ok(DescribeTimeToLiveOutput {
+        time_to_live_description: Some(TimeToLiveDescription::new(&table.settings)),
+    })
 }
 
 pub(super) async fn update_time_to_live(
     context: &Context<'_>,
-    input: update_time_to_live::Input,
-) -> Result<update_time_to_live::Output> {
+    input: UpdateTimeToLive,
+) -> Result<UpdateTimeToLiveOutput> {
     change_table(context, &input.table, |settings| input.change(settings)).await?;
     Ok(input.output())
 }

@@ -2,7 +2,7 @@
 
 use api_dynamodb::table::TableRef;
 use api_dynamodb::{
-    Done, errors, list_tags_of_resource as list_tags, tag_resource, tags, untag_resource,
+    Done, ListTableTags, ListTagsOfResourceOutput, TagTable, UntagTable, errors, tags,
 };
 use node_core::service::Taggable;
 
@@ -11,22 +11,17 @@ use crate::view::table_key;
 
 pub(super) async fn list_tags_of_resource(
     context: &Context<'_>,
-    input: list_tags::Input,
-) -> Result<list_tags::Output> {
-    Ok(list_tags::Output::new(taggable(&input.table).list(context).await?))
+    input: ListTableTags,
+) -> Result<ListTagsOfResourceOutput> {
+    let tags = taggable(&input.table).list(context).await?;
+    Ok(ListTagsOfResourceOutput { tags: Some(tags::to_list(tags)), next_token: None })
 }
 
-pub(super) async fn tag_resource(
-    context: &Context<'_>,
-    input: tag_resource::Input,
-) -> Result<Done> {
+pub(super) async fn tag_resource(context: &Context<'_>, input: TagTable) -> Result<Done> {
     taggable(&input.table).tag(context, input.tags).await.map(|()| Done {})
 }
 
-pub(super) async fn untag_resource(
-    context: &Context<'_>,
-    input: untag_resource::Input,
-) -> Result<Done> {
+pub(super) async fn untag_resource(context: &Context<'_>, input: UntagTable) -> Result<Done> {
     taggable(&input.table).untag(context, input.tag_keys).await.map(|()| Done {})
 }
 

@@ -9,7 +9,7 @@ use std::fmt::{self, Write as _};
 use api_dynamodb::item::{Action, Totals};
 use api_dynamodb::table::TableRef;
 use api_dynamodb::transaction::{self, Reason, check_total};
-use api_dynamodb::{errors, transact_write_items};
+use api_dynamodb::{TransactWriteItems, errors};
 use bytes::Bytes;
 use node_core::service::fresh_invocation;
 use node_shared::items::retry_conflicts;
@@ -34,8 +34,8 @@ type Part<'a> = (&'a Known, Vec<Change>);
 
 pub(super) async fn transact_write_items(
     context: &Context<'_>,
-    input: transact_write_items::Input,
-) -> Result<transact_write_items::Output> {
+    input: TransactWriteItems,
+) -> Result<Totals> {
     let token = Token::of(context, &input);
     let named: BTreeSet<&TableRef> = input.writes.iter().map(|(table, _)| table).collect();
     let mut tables: BTreeMap<&TableRef, Known> = BTreeMap::new();
@@ -66,7 +66,7 @@ pub(super) async fn transact_write_items(
 async fn changes<'a>(
     context: &Context<'_>,
     tables: &'a BTreeMap<&TableRef, Known>,
-    input: &transact_write_items::Input,
+    input: &TransactWriteItems,
     token: &Token,
     totals: &mut Totals,
 ) -> Result<Option<Vec<Part<'a>>>> {
@@ -208,7 +208,7 @@ pub(super) struct Token {
 }
 
 impl Token {
-    pub(super) fn of(context: &Context<'_>, input: &transact_write_items::Input) -> Token {
+    pub(super) fn of(context: &Context<'_>, input: &TransactWriteItems) -> Token {
         let invocation = match &input.token {
             Some(token) => digest_of(format_args!("{token}")),
             None => context.invocation.clone(),

@@ -6,7 +6,9 @@
 
 use api_dynamodb::item::{Report, ReturnValues, Write, WriteInput, WriteOutput};
 use api_dynamodb::value::{Item, read_item};
-use api_dynamodb::{batch_write_item, delete_item, errors, put_item, update_item};
+use api_dynamodb::{
+    BatchWriteItem, BatchWriteItemOutput, DeleteTableItem, PutTableItem, UpdateTableItem, errors,
+};
 use futures::future::try_join_all;
 use node_shared::items::retry_conflicts;
 use raft::command::items::TableItem;
@@ -15,20 +17,20 @@ use super::pending::settled_record;
 use super::records::{Outcome, text, write_records};
 use super::{Context, Known, Result, find_table, gives_up, now_seconds};
 
-pub(super) async fn put_item(context: &Context<'_>, input: put_item::Input) -> Result<WriteOutput> {
+pub(super) async fn put_item(context: &Context<'_>, input: PutTableItem) -> Result<WriteOutput> {
     write(context, input.0).await
 }
 
 pub(super) async fn update_item(
     context: &Context<'_>,
-    input: update_item::Input,
+    input: UpdateTableItem,
 ) -> Result<WriteOutput> {
     write(context, input.0).await
 }
 
 pub(super) async fn delete_item(
     context: &Context<'_>,
-    input: delete_item::Input,
+    input: DeleteTableItem,
 ) -> Result<WriteOutput> {
     write(context, input.0).await
 }
@@ -87,8 +89,8 @@ async fn write_one(
 /// Applies unconditional writes independently of each other.
 pub(super) async fn batch_write_item(
     context: &Context<'_>,
-    input: batch_write_item::Input,
-) -> Result<batch_write_item::Output> {
+    input: BatchWriteItem,
+) -> Result<BatchWriteItemOutput> {
     let mut tables = Vec::new();
     for (name, writes) in &input.tables {
         let table = find_table(context, name, errors::no_such_table).await?;
@@ -113,7 +115,7 @@ pub(super) async fn batch_write_item(
             });
         }
     }
-    let mut output = batch_write_item::Output::default();
+    let mut output = BatchWriteItemOutput::default();
     for (name, report) in try_join_all(all).await? {
         output.totals.add(name, report);
     }
