@@ -79,6 +79,7 @@ pub(crate) struct Override {
     pattern: Option<String>,
     min: Option<Number>,
     max: Option<Number>,
+    sensitive: bool,
 }
 
 impl Override {
@@ -97,6 +98,7 @@ impl Override {
         shape.pattern = self.pattern.clone().or(shape.pattern.take());
         shape.min = self.min.clone().or(shape.min.take());
         shape.max = self.max.clone().or(shape.max.take());
+        shape.sensitive |= self.sensitive;
         Ok(())
     }
 
