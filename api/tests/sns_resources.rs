@@ -3,7 +3,10 @@
 
 use api::protocol::Input;
 use api::services::{self, Call, recognise};
-use api::sns::{self, Operation};
+use api::sns::page::AccountListing;
+use api::sns::platform::*;
+use api::sns::sms::*;
+use api::sns::*;
 use bytes::Bytes;
 
 const TOPIC: &str = "arn:aws:sns:eu-west-1:111122223333:news";
@@ -58,62 +61,61 @@ fn device_form(operation: Operation) -> String {
 fn named(call: &Call, operation: Operation) -> Option<String> {
     use Operation::*;
     match operation {
-        AddPermission => of::<sns::add_permission::Input>(call),
-        ConfirmSubscription => of::<sns::confirm_subscription::Input>(call),
-        CreateTopic => of::<sns::create_topic::Input>(call),
-        DeleteTopic => of::<sns::delete_topic::Input>(call),
-        GetDataProtectionPolicy => of::<sns::get_data_protection_policy::Input>(call),
-        GetSubscriptionAttributes => of::<sns::get_subscription_attributes::Input>(call),
-        GetTopicAttributes => of::<sns::get_topic_attributes::Input>(call),
-        ListSubscriptions => of::<sns::list_subscriptions::Input>(call),
-        ListSubscriptionsByTopic => of::<sns::list_subscriptions_by_topic::Input>(call),
-        ListTagsForResource => of::<sns::list_tags_for_resource::Input>(call),
-        ListTopics => of::<sns::list_topics::Input>(call),
-        Publish => of::<sns::publish::Input>(call),
-        PublishBatch => of::<sns::publish_batch::Input>(call),
-        PutDataProtectionPolicy => of::<sns::put_data_protection_policy::Input>(call),
-        RemovePermission => of::<sns::remove_permission::Input>(call),
-        SetSubscriptionAttributes => of::<sns::set_subscription_attributes::Input>(call),
-        SetTopicAttributes => of::<sns::set_topic_attributes::Input>(call),
-        Subscribe => of::<sns::subscribe::Input>(call),
-        TagResource => of::<sns::tag_resource::Input>(call),
-        Unsubscribe => of::<sns::unsubscribe::Input>(call),
-        UntagResource => of::<sns::untag_resource::Input>(call),
+        AddPermission => of::<TopicGrant>(call),
+        ConfirmSubscription => of::<ConfirmationAttempt>(call),
+        CreateTopic => of::<NewTopic>(call),
+        DeleteTopic => of::<OnTopic<DeleteTopicInput>>(call),
+        GetDataProtectionPolicy => of::<OnTopic<GetDataProtectionPolicyInput>>(call),
+        GetSubscriptionAttributes => of::<OnSubscription<GetSubscriptionAttributesInput>>(call),
+        GetTopicAttributes => of::<OnTopic<GetTopicAttributesInput>>(call),
+        ListSubscriptions => of::<AccountListing<ListSubscriptionsInput>>(call),
+        ListSubscriptionsByTopic => of::<TopicSubscriptionListing>(call),
+        ListTagsForResource => of::<OnTopic<ListTagsForResourceInput>>(call),
+        ListTopics => of::<AccountListing<ListTopicsInput>>(call),
+        Publish => of::<Publication>(call),
+        PublishBatch => of::<BatchPublication>(call),
+        PutDataProtectionPolicy => of::<EmptyDataProtectionPolicy>(call),
+        RemovePermission => of::<TopicRevocation>(call),
+        SetSubscriptionAttributes => of::<SubscriptionUpdate>(call),
+        SetTopicAttributes => of::<TopicUpdate>(call),
+        Subscribe => of::<NewSubscription>(call),
+        TagResource => of::<TopicTagging>(call),
+        Unsubscribe => of::<OnSubscription<UnsubscribeInput>>(call),
+        UntagResource => of::<TopicUntagging>(call),
         _ => named_by_device(call, operation),
     }
 }
 
 fn named_by_device(call: &Call, operation: Operation) -> Option<String> {
     use Operation::*;
-    use sns::{platform, sms};
     match operation {
-        CheckIfPhoneNumberIsOptedOut => of::<sms::check_if_phone_number_is_opted_out::Input>(call),
-        CreatePlatformApplication => of::<platform::create_platform_application::Input>(call),
-        CreatePlatformEndpoint => of::<platform::create_platform_endpoint::Input>(call),
-        CreateSMSSandboxPhoneNumber => of::<sms::create_sms_sandbox_phone_number::Input>(call),
-        DeleteEndpoint => of::<platform::delete_endpoint::Input>(call),
-        DeletePlatformApplication => of::<platform::delete_platform_application::Input>(call),
-        DeleteSMSSandboxPhoneNumber => of::<sms::delete_sms_sandbox_phone_number::Input>(call),
-        GetEndpointAttributes => of::<platform::get_endpoint_attributes::Input>(call),
+        CheckIfPhoneNumberIsOptedOut => {
+            of::<OnPhoneNumber<CheckIfPhoneNumberIsOptedOutInput>>(call)
+        }
+        CreatePlatformApplication => of::<NewPlatformApplication>(call),
+        CreatePlatformEndpoint => of::<NewPlatformEndpoint>(call),
+        CreateSMSSandboxPhoneNumber => of::<NewSandboxNumber>(call),
+        DeleteEndpoint => of::<OnPlatformEndpoint<DeleteEndpointInput>>(call),
+        DeletePlatformApplication => {
+            of::<OnPlatformApplication<DeletePlatformApplicationInput>>(call)
+        }
+        DeleteSMSSandboxPhoneNumber => of::<OnPhoneNumber<DeleteSmsSandboxPhoneNumberInput>>(call),
+        GetEndpointAttributes => of::<OnPlatformEndpoint<GetEndpointAttributesInput>>(call),
         GetPlatformApplicationAttributes => {
-            of::<platform::get_platform_application_attributes::Input>(call)
+            of::<OnPlatformApplication<GetPlatformApplicationAttributesInput>>(call)
         }
-        GetSMSAttributes => of::<sms::get_sms_attributes::Input>(call),
-        GetSMSSandboxAccountStatus => of::<sms::get_sms_sandbox_account_status::Input>(call),
-        ListEndpointsByPlatformApplication => {
-            of::<platform::list_endpoints_by_platform_application::Input>(call)
-        }
-        ListOriginationNumbers => of::<sms::list_origination_numbers::Input>(call),
-        ListPhoneNumbersOptedOut => of::<sms::list_phone_numbers_opted_out::Input>(call),
-        ListPlatformApplications => of::<platform::list_platform_applications::Input>(call),
-        ListSMSSandboxPhoneNumbers => of::<sms::list_sms_sandbox_phone_numbers::Input>(call),
-        OptInPhoneNumber => of::<sms::opt_in_phone_number::Input>(call),
-        SetEndpointAttributes => of::<platform::set_endpoint_attributes::Input>(call),
-        SetPlatformApplicationAttributes => {
-            of::<platform::set_platform_application_attributes::Input>(call)
-        }
-        SetSMSAttributes => of::<sms::set_sms_attributes::Input>(call),
-        VerifySMSSandboxPhoneNumber => of::<sms::verify_sms_sandbox_phone_number::Input>(call),
+        GetSMSAttributes => of::<GetSmsAttributesInput>(call),
+        GetSMSSandboxAccountStatus => of::<GetSmsSandboxAccountStatusInput>(call),
+        ListEndpointsByPlatformApplication => of::<PlatformEndpointListing>(call),
+        ListOriginationNumbers => of::<AccountListing<ListOriginationNumbersInput>>(call),
+        ListPhoneNumbersOptedOut => of::<AccountListing<ListPhoneNumbersOptedOutInput>>(call),
+        ListPlatformApplications => of::<AccountListing<ListPlatformApplicationsInput>>(call),
+        ListSMSSandboxPhoneNumbers => of::<AccountListing<ListSmsSandboxPhoneNumbersInput>>(call),
+        OptInPhoneNumber => of::<OnPhoneNumber<OptInPhoneNumberInput>>(call),
+        SetEndpointAttributes => of::<PlatformEndpointUpdate>(call),
+        SetPlatformApplicationAttributes => of::<PlatformApplicationUpdate>(call),
+        SetSMSAttributes => of::<SmsAttributeUpdate>(call),
+        VerifySMSSandboxPhoneNumber => of::<SandboxVerification>(call),
         other => panic!("no input of {other:?} is known"),
     }
 }

@@ -10,7 +10,8 @@ use sha2::{Digest, Sha256};
 
 use super::endpoint::Protocol;
 use super::errors::{self, invalid, invalid_because};
-use super::message_attributes::{self, MessageAttribute, ValueWire};
+use super::generated::PublishAttributeValue;
+use super::message_attributes::{self, MessageAttribute};
 use super::message_structure::ByProtocol;
 use super::topic_attributes::TopicSettings;
 use super::wire::required;
@@ -19,13 +20,13 @@ const SUBJECT_LENGTH_MAX: usize = 100;
 /// Message group ids and deduplication ids are at most this long.
 const ID_LENGTH_MAX: usize = 128;
 
-/// The wire form of a message, for single publishes and batch entries.
+/// The members of a message that `Publish` and the entries of a batch have in common.
 #[derive(Debug, Default)]
-pub(super) struct MessageWire {
+pub(super) struct UncheckedPublishMessage {
     pub(super) message: Option<Text>,
     pub(super) subject: Option<String>,
     pub(super) structure: Option<String>,
-    pub(super) attributes: Option<BTreeMap<String, ValueWire>>,
+    pub(super) attributes: Option<BTreeMap<String, PublishAttributeValue>>,
     pub(super) deduplication_id: Option<String>,
     pub(super) message_group_id: Option<String>,
     /// The key of the only relevant body, if the message goes to a single endpoint.
@@ -56,7 +57,10 @@ pub(super) fn invalid_subject() -> ApiError {
 
 impl Published {
     /// The first step of validation. `place` is the message's path in the request.
-    pub(super) fn check(message: MessageWire, place: &str) -> Result<Published, ApiError> {
+    pub(super) fn check(
+        message: UncheckedPublishMessage,
+        place: &str,
+    ) -> Result<Published, ApiError> {
         let Text(body) = required(message.message, &format!("{place}message"))?;
         if body.is_empty() {
             return Err(invalid("Empty message"));
@@ -152,9 +156,11 @@ mod tests {
     use super::super::topic_attributes::Map;
     use super::*;
 
-    fn message(change: impl Fn(&mut MessageWire)) -> Result<Published, ApiError> {
-        let mut wire =
-            MessageWire { message: Some("Test".to_owned().into()), ..MessageWire::default() };
+    fn message(change: impl Fn(&mut UncheckedPublishMessage)) -> Result<Published, ApiError> {
+        let mut wire = UncheckedPublishMessage {
+            message: Some("Test".to_owned().into()),
+            ..UncheckedPublishMessage::default()
+        };
         change(&mut wire);
         Published::check(wire, "")
     }

@@ -7,11 +7,10 @@ use std::collections::BTreeMap;
 use api_sqs::body::bad_character;
 use api_sqs::number;
 use api_wire::error::ApiError;
-use api_wire::types::Blob;
 use bytes::Bytes;
-use serde::Deserialize;
 
 use super::errors::{invalid, invalid_message_attribute as reject, missing};
+use super::generated::PublishAttributeValue;
 
 pub use api_sqs::message_attributes::MessageAttribute;
 
@@ -21,22 +20,13 @@ const NUMBER_DIGITS_MAX: usize = 38;
 const SCALE_MIN: i64 = -128;
 const SCALE_END: i64 = 126;
 
-/// A value in a request.
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "PascalCase")]
-pub struct ValueWire {
-    data_type: Option<String>,
-    string_value: Option<String>,
-    binary_value: Option<Blob>,
-}
-
 /// Checks a message's attributes and sorts them by name. `place` is the message's path in the
 /// request.
 pub fn check(
-    wire: Option<BTreeMap<String, ValueWire>>,
+    wire: Option<BTreeMap<String, PublishAttributeValue>>,
     place: &str,
 ) -> Result<Vec<MessageAttribute>, ApiError> {
-    let check = |(name, value): (String, ValueWire)| {
+    let check = |(name, value): (String, PublishAttributeValue)| {
         check_name(&name)?;
         let data_type = value
             .data_type
@@ -87,7 +77,7 @@ fn is_known(name: &str) -> bool {
 fn check_value(
     name: String,
     data_type: String,
-    wire: ValueWire,
+    wire: PublishAttributeValue,
 ) -> Result<MessageAttribute, ApiError> {
     let (base, custom) = data_type.split_once('.').unwrap_or((&data_type, "custom"));
     let is_label = !custom.is_empty() && bad_character(custom.as_bytes()).is_none();
@@ -160,10 +150,12 @@ fn check_number(name: &str, value: &[u8]) -> Result<(), ApiError> {
 
 #[cfg(test)]
 mod tests {
+    use api_wire::types::Blob;
+
     use super::*;
 
     fn of(name: &str, data_type: &str, text: &str, binary: &'static [u8]) -> Option<String> {
-        let value = ValueWire {
+        let value = PublishAttributeValue {
             data_type: Some(data_type.to_owned()),
             string_value: Some(text.to_owned()),
             binary_value: Some(Blob(Bytes::from_static(binary))),

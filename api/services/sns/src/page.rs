@@ -2,14 +2,44 @@
 
 use std::fmt::Display;
 
+use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::integer::{Integer, in_range};
 use api_wire::page::{self, List};
+use api_wire::sigv4::Caller;
+use api_wire::validation::{FromRequest, Request};
 
 use super::errors::{constraint, invalid};
 
 /// The default page size.
 pub const PAGE_LENGTH: usize = 100;
+
+/// The input of an operation that lists items of the caller's account and region.
+#[derive(Debug)]
+pub struct AccountListing<R: AccountListRequest> {
+    pub page: Page<R::Key>,
+}
+
+/// A request that becomes an [`AccountListing`].
+pub trait AccountListRequest: Request {
+    /// The list is sorted by this key.
+    type Key;
+
+    /// Checks the request's token and page size.
+    fn page(self, caller: &Caller) -> Result<Page<Self::Key>, ApiError>;
+}
+
+impl<R: AccountListRequest> FromRequest for AccountListing<R> {
+    type Request = R;
+
+    fn parse(request: R, caller: &Caller) -> Result<Self, ApiError> {
+        Ok(AccountListing { page: request.page(caller)? })
+    }
+
+    fn arn<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+        None
+    }
+}
 
 /// An unfilled page, of a list that is sorted by `K`.
 #[derive(Debug)]
@@ -36,6 +66,16 @@ impl<K: Display> Page<K> {
         };
         let token = token.filter(|token| !token.is_empty());
         Ok(Page { list, after: token.map(open).transpose()?, length: PAGE_LENGTH })
+    }
+
+    /// Like [`Page::check`], for an operation's list of the caller's account and region.
+    pub(super) fn of_account(
+        operation: &str,
+        token: Option<String>,
+        caller: &Caller,
+        read: impl Fn(&str) -> Option<K>,
+    ) -> Result<Page<K>, ApiError> {
+        Page::check(token, &[operation, caller.region.as_str(), caller.account.as_str()], read)
     }
 
     /// Sets the page size from `MaxResults`, which may be up to `most`.

@@ -12,7 +12,7 @@ use super::attribute_error::AttributeError;
 use super::errors::{self, invalid};
 use super::json_text::compact;
 use super::topic_arn::TopicRef;
-use super::{add_permission, remove_permission};
+use super::{TopicGrant, TopicRevocation};
 use crate::wire::Map;
 
 /// The attribute of a topic that holds it.
@@ -108,10 +108,7 @@ fn is_granted(action: &str) -> bool {
 ///
 /// # Errors
 /// `InvalidParameter` if it has one with that label, or would become too long.
-pub fn with_permission(
-    attributes: &Map,
-    permission: &add_permission::Input,
-) -> Result<Map, ApiError> {
+pub fn with_permission(attributes: &Map, permission: &TopicGrant) -> Result<Map, ApiError> {
     let topic = &permission.topic;
     let mut policy = edit(attributes, topic);
     if policy.has(&permission.label) {
@@ -133,7 +130,7 @@ pub fn with_permission(
 }
 
 /// The topic's attributes after the statement with that label, if any, is removed from its policy.
-pub fn without_permission(attributes: &Map, permission: &remove_permission::Input) -> Map {
+pub fn without_permission(attributes: &Map, permission: &TopicRevocation) -> Map {
     let mut policy = edit(attributes, &permission.topic);
     policy.remove(&permission.label);
     with_policy(attributes, policy)

@@ -6,7 +6,6 @@ use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::sigv4::Caller;
 use api_wire::types::MessageId;
-use serde::{Serialize, Serializer};
 
 use super::errors::invalid;
 use super::topic_arn::{TopicRef, check_region, parts};
@@ -69,12 +68,6 @@ impl SubscriptionRef {
 impl fmt::Display for SubscriptionRef {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}", self.topic, self.id)
-    }
-}
-
-impl Serialize for SubscriptionRef {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_str(self)
     }
 }
 

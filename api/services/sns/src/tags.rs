@@ -2,9 +2,9 @@
 
 use api_wire::error::ApiError;
 use api_wire::tags::{self, Broken, KEY_LENGTH_MAX, Pass, Rule, SYMBOLS, VALUE_LENGTH_MAX};
-use serde::Deserialize;
 
 use super::errors::{self, constraint, invalid, invalid_because, missing};
+use super::generated::TopicTag;
 
 pub use api_wire::tags::Tags;
 
@@ -21,28 +21,20 @@ const RULES: &[Pass] = &[
     &[(Rule::NoReservedPrefixInAnyCase, system_tag)],
 ];
 
-/// A tag in a request.
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "PascalCase")]
-pub(crate) struct TagWire {
-    key: Option<String>,
-    value: Option<String>,
-}
-
 /// Checks the tags of a request.
 ///
 /// # Errors
 /// `TagLimitExceeded` if there are too many, `ValidationError` for a length, `InvalidParameter`
 /// for a repeated or reserved key, or for an invalid character.
-pub(super) fn check(wire: Vec<TagWire>) -> Result<Tags, ApiError> {
+pub(super) fn check(given: Vec<TopicTag>) -> Result<Tags, ApiError> {
     let mut tags = Vec::new();
-    for (place, tag) in (1..).zip(wire) {
-        let place = format!("tags.{place}.member");
-        let (key_place, value_place) = (format!("{place}.key"), format!("{place}.value"));
-        let key = tag.key.ok_or_else(|| missing(&key_place))?;
-        let value = tag.value.ok_or_else(|| missing(&value_place))?;
-        check_key(&key, &key_place)?;
-        check_length(&value, &value_place, VALUE_LENGTH_MAX)?;
+    for (number, tag) in (1..).zip(given) {
+        let path = format!("tags.{number}.member");
+        let (key_path, value_path) = (format!("{path}.key"), format!("{path}.value"));
+        let key = tag.key.ok_or_else(|| missing(&key_path))?;
+        let value = tag.value.ok_or_else(|| missing(&value_path))?;
+        check_key(&key, &key_path)?;
+        check_length(&value, &value_path, VALUE_LENGTH_MAX)?;
         tags.push((key, value));
     }
     tags::check(RULES, tags, "")
@@ -50,8 +42,8 @@ pub(super) fn check(wire: Vec<TagWire>) -> Result<Tags, ApiError> {
 
 /// Checks the keys of tags to remove. The tags need not exist.
 pub(super) fn check_keys(keys: Vec<String>) -> Result<Vec<String>, ApiError> {
-    for (place, key) in (1..).zip(&keys) {
-        check_key(key, &format!("tagKeys.{place}.member"))?;
+    for (number, key) in (1..).zip(&keys) {
+        check_key(key, &format!("tagKeys.{number}.member"))?;
     }
     Ok(keys)
 }
@@ -64,20 +56,20 @@ fn system_tag(_: Broken<'_>) -> ApiError {
     invalid_because("Tags", "Caller is an end user and not allowed to mutate system tags")
 }
 
-fn check_key(key: &str, place: &str) -> Result<(), ApiError> {
+fn check_key(key: &str, path: &str) -> Result<(), ApiError> {
     if key.is_empty() {
         let bound = "have length greater than or equal to 1";
-        return Err(constraint(key, place, bound));
+        return Err(constraint(key, path, bound));
     }
-    check_length(key, place, KEY_LENGTH_MAX)
+    check_length(key, path, KEY_LENGTH_MAX)
 }
 
-fn check_length(text: &str, place: &str, max: usize) -> Result<(), ApiError> {
+fn check_length(text: &str, path: &str, max: usize) -> Result<(), ApiError> {
     if text.chars().count() <= max {
         return Ok(());
     }
     let bound = format!("have length less than or equal to {max}");
-    Err(constraint(text, place, bound))
+    Err(constraint(text, path, bound))
 }
 
 #[cfg(test)]
@@ -85,7 +77,7 @@ mod tests {
     use super::*;
 
     fn of(tags: &[(&str, &str)]) -> Result<Tags, ApiError> {
-        let tags = tags.iter().map(|(key, value)| TagWire {
+        let tags = tags.iter().map(|(key, value)| TopicTag {
             key: Some((*key).to_owned()),
             value: Some((*value).to_owned()),
         });

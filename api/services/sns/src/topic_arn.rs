@@ -6,7 +6,6 @@ use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::sigv4::Caller;
 use api_wire::types::{AccountId, Region};
-use serde::{Serialize, Serializer};
 
 use super::errors::{invalid, invalid_because, no_value};
 use super::topic_name::TopicName;
@@ -104,12 +103,6 @@ pub(super) fn check_region(
 impl fmt::Display for TopicRef {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.arn().fmt(f)
-    }
-}
-
-impl Serialize for TopicRef {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_str(self)
     }
 }
 

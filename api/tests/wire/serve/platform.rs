@@ -1,9 +1,20 @@
 //! The same for platform applications and their endpoints.
 
 use api::error::ApiError;
-use api::sns::platform::{self, ApplicationRef, DeviceAttributes, EndpointRef};
+use api::sns::page::AccountListing;
+use api::sns::platform::{
+    ApplicationRef, DeviceAttributes, EndpointRef, NewPlatformApplication, NewPlatformEndpoint,
+    OnPlatformApplication, OnPlatformEndpoint, PlatformApplicationUpdate, PlatformEndpointListing,
+    PlatformEndpointUpdate,
+};
 use api::sns::topic_attributes::Map;
-use api::sns::{Done, Operation, errors};
+use api::sns::{
+    CreatePlatformApplicationOutput, CreatePlatformEndpointOutput, DeleteEndpointInput,
+    DeletePlatformApplicationInput, Done, GetEndpointAttributesInput, GetEndpointAttributesOutput,
+    GetPlatformApplicationAttributesInput, GetPlatformApplicationAttributesOutput,
+    ListEndpointsByPlatformApplicationOutput, ListPlatformApplicationsInput,
+    ListPlatformApplicationsOutput, Operation, errors,
+};
 
 use super::{Answer, MESSAGE_ID, Server};
 
@@ -12,51 +23,59 @@ impl Server {
         use Operation::*;
         match operation {
             CreatePlatformApplication => {
-                let input: platform::create_platform_application::Input = self.decode()?;
+                let input: NewPlatformApplication = self.decode()?;
                 application(&input.application)?;
-                let platform_application_arn = input.application;
-                self.reply(&platform::create_platform_application::Output {
-                    platform_application_arn,
-                })
+                let platform_application_arn = Some(input.application.to_string());
+                self.reply(&CreatePlatformApplicationOutput { platform_application_arn })
             }
             CreatePlatformEndpoint => {
-                let input: platform::create_platform_endpoint::Input = self.decode()?;
+                let input: NewPlatformEndpoint = self.decode()?;
                 application(&input.application)?;
                 let endpoint_arn = EndpointRef::new(input.application, MESSAGE_ID);
                 if input.attributes.token == "known" {
                     return Err(errors::endpoint_exists(&endpoint_arn));
                 }
-                self.reply(&platform::create_platform_endpoint::Output { endpoint_arn })
+                self.reply(&CreatePlatformEndpointOutput {
+                    endpoint_arn: Some(endpoint_arn.to_string()),
+                })
             }
             DeleteEndpoint => {
-                self.decode::<platform::delete_endpoint::Input>()?;
+                decode!(self, input: OnPlatformEndpoint<DeleteEndpointInput> => {
+                    endpoint: input.endpoint,
+                });
                 self.reply(&Done {})
             }
             DeletePlatformApplication => {
-                self.decode::<platform::delete_platform_application::Input>()?;
+                decode!(self, input: OnPlatformApplication<DeletePlatformApplicationInput> => {
+                    application: input.application,
+                });
                 self.reply(&Done {})
             }
             GetEndpointAttributes => {
-                let input: platform::get_endpoint_attributes::Input = self.decode()?;
+                decode!(self, input: OnPlatformEndpoint<GetEndpointAttributesInput> => {
+                    endpoint: input.endpoint,
+                });
                 let attributes = endpoint(&input.endpoint)?;
-                self.reply(&platform::get_endpoint_attributes::Output::new(&attributes))
+                self.reply(&GetEndpointAttributesOutput::new(&attributes))
             }
             GetPlatformApplicationAttributes => {
-                let input: platform::get_platform_application_attributes::Input = self.decode()?;
+                decode!(self, input: OnPlatformApplication<GetPlatformApplicationAttributesInput> => {
+                    application: input.application,
+                });
                 let attributes = application(&input.application)?;
-                let shown = platform::get_platform_application_attributes::Output::new(&attributes);
+                let shown = GetPlatformApplicationAttributesOutput::new(&attributes);
                 self.reply(&shown)
             }
             ListEndpointsByPlatformApplication => self.list_endpoints(),
             ListPlatformApplications => self.list_applications(),
             SetEndpointAttributes => {
-                let input: platform::set_endpoint_attributes::Input = self.decode()?;
+                let input: PlatformEndpointUpdate = self.decode()?;
                 let after = endpoint(&input.endpoint)?.changed(input.change);
                 self.decoded.push(format!("after {after:?}"));
                 self.reply(&Done {})
             }
             SetPlatformApplicationAttributes => {
-                let input: platform::set_platform_application_attributes::Input = self.decode()?;
+                let input: PlatformApplicationUpdate = self.decode()?;
                 let current = application(&input.application)?;
                 let after = input.change()?.apply_to(&current);
                 self.decoded.push(format!("after {after:?}"));
@@ -67,7 +86,7 @@ impl Server {
     }
 
     fn list_applications(&mut self) -> Answer {
-        let input: platform::list_platform_applications::Input = self.decode()?;
+        let input: AccountListing<ListPlatformApplicationsInput> = self.decode()?;
         let names = ["APNS/shop", "GCM/shop"].into_iter();
         let listed = names.filter_map(|name| {
             let arn = format!("arn:aws:sns:us-east-1:000000000000:app/{name}");
@@ -76,11 +95,11 @@ impl Server {
             Some((application, attributes))
         });
         let listed = listed.filter(|(application, _)| Some(application) > input.page.after());
-        self.reply(&platform::list_platform_applications::Output::new(&input.page, listed))
+        self.reply(&ListPlatformApplicationsOutput::new(&input.page, listed))
     }
 
     fn list_endpoints(&mut self) -> Answer {
-        let input: platform::list_endpoints_by_platform_application::Input = self.decode()?;
+        let input: PlatformEndpointListing = self.decode()?;
         application(&input.application)?;
         let after = input.page.after().map_or(0, |last| last + 1);
         let listed = (after..101).map(|number| {
@@ -88,7 +107,7 @@ impl Server {
             (number, endpoint, device(&format!("token-{number}")))
         });
         let page = &input.page;
-        self.reply(&platform::list_endpoints_by_platform_application::Output::new(page, listed))
+        self.reply(&ListEndpointsByPlatformApplicationOutput::new(page, listed))
     }
 }
 

@@ -1,9 +1,21 @@
 //! The same for text messages.
 
-use api::sns::sms::list_origination_numbers::OriginationNumber;
-use api::sns::sms::{self, PhoneNumber, SandboxNumber, SmsType};
+use api::sns::page::AccountListing;
+use api::sns::sms::{
+    NewSandboxNumber, OnPhoneNumber, PhoneNumber, SandboxNumber, SandboxVerification,
+    SmsAttributeUpdate,
+};
 use api::sns::topic_attributes::Map;
-use api::sns::{Done, Operation, errors};
+use api::sns::{
+    CheckIfPhoneNumberIsOptedOutInput, CheckIfPhoneNumberIsOptedOutOutput,
+    CreateSmsSandboxPhoneNumberOutput, DeleteSmsSandboxPhoneNumberInput, GetSmsAttributesInput,
+    GetSmsAttributesOutput, GetSmsSandboxAccountStatusInput, GetSmsSandboxAccountStatusOutput,
+    ListOriginationNumbersInput, ListOriginationNumbersOutput, ListPhoneNumbersOptedOutInput,
+    ListPhoneNumbersOptedOutOutput, ListSmsSandboxPhoneNumbersInput,
+    ListSmsSandboxPhoneNumbersOutput, NumberCapability, Operation, OptInPhoneNumberInput,
+    OptInPhoneNumberOutput, PhoneNumberInformation, RouteType, SetSmsAttributesOutput,
+    VerifySmsSandboxPhoneNumberOutput, errors,
+};
 use api::timestamp::Timestamp;
 
 use super::{Answer, Server};
@@ -13,73 +25,81 @@ impl Server {
         use Operation::*;
         match operation {
             CheckIfPhoneNumberIsOptedOut => {
-                let input: sms::check_if_phone_number_is_opted_out::Input = self.decode()?;
-                let is_opted_out = input.number.as_str().ends_with("99");
-                self.reply(&sms::check_if_phone_number_is_opted_out::Output { is_opted_out })
+                decode!(self, input: OnPhoneNumber<CheckIfPhoneNumberIsOptedOutInput> => {
+                    number: input.number,
+                });
+                let is_opted_out = Some(input.number.as_str().ends_with("99"));
+                self.reply(&CheckIfPhoneNumberIsOptedOutOutput { is_opted_out })
             }
             CreateSMSSandboxPhoneNumber => {
-                let input: sms::create_sms_sandbox_phone_number::Input = self.decode()?;
+                let input: NewSandboxNumber = self.decode()?;
                 if input.number.as_str().ends_with("99") {
                     return Err(errors::phone_number_opted_out());
                 }
-                self.reply(&Done {})
+                self.reply(&CreateSmsSandboxPhoneNumberOutput {})
             }
             DeleteSMSSandboxPhoneNumber => {
-                self.decode::<sms::delete_sms_sandbox_phone_number::Input>()?;
+                decode!(self, input: OnPhoneNumber<DeleteSmsSandboxPhoneNumberInput> => {
+                    number: input.number,
+                });
                 Err(errors::phone_number_not_in_sandbox())
             }
             GetSMSAttributes => {
-                let input: sms::get_sms_attributes::Input = self.decode()?;
-                self.reply(&sms::get_sms_attributes::Output::new(&input, account()))
+                decode!(self, input: GetSmsAttributesInput => { names: input.attributes.names });
+                self.reply(&GetSmsAttributesOutput::new(&input, account()))
             }
             GetSMSSandboxAccountStatus => {
-                self.decode::<sms::get_sms_sandbox_account_status::Input>()?;
-                self.reply(&sms::get_sms_sandbox_account_status::Output { is_in_sandbox: true })
+                self.decode::<GetSmsSandboxAccountStatusInput>()?;
+                self.reply(&GetSmsSandboxAccountStatusOutput { is_in_sandbox: true })
             }
             ListOriginationNumbers => self.list_origination_numbers(),
             ListPhoneNumbersOptedOut => {
-                let input: sms::list_phone_numbers_opted_out::Input = self.decode()?;
+                let input: AccountListing<ListPhoneNumbersOptedOutInput> = self.decode()?;
                 let numbers = numbers(input.page.after());
-                self.reply(&sms::list_phone_numbers_opted_out::Output::new(&input.page, numbers))
+                self.reply(&ListPhoneNumbersOptedOutOutput::new(&input.page, numbers))
             }
             ListSMSSandboxPhoneNumbers => {
-                let input: sms::list_sms_sandbox_phone_numbers::Input = self.decode()?;
+                let input: AccountListing<ListSmsSandboxPhoneNumbersInput> = self.decode()?;
                 let numbers = numbers(input.page.after()).map(|number| SandboxNumber {
                     verified: number.as_str().ends_with('1'),
                     number,
                 });
-                self.reply(&sms::list_sms_sandbox_phone_numbers::Output::new(&input.page, numbers))
+                self.reply(&ListSmsSandboxPhoneNumbersOutput::new(&input.page, numbers))
             }
             OptInPhoneNumber => {
-                self.decode::<sms::opt_in_phone_number::Input>()?;
-                self.reply(&Done {})
+                decode!(self, input: OnPhoneNumber<OptInPhoneNumberInput> => {
+                    number: input.number,
+                });
+                self.reply(&OptInPhoneNumberOutput {})
             }
             SetSMSAttributes => {
-                let input: sms::set_sms_attributes::Input = self.decode()?;
+                let input: SmsAttributeUpdate = self.decode()?;
                 let after = input.change.apply_to(&account());
                 self.decoded.push(format!("after {after:?}"));
-                self.reply(&Done {})
+                self.reply(&SetSmsAttributesOutput {})
             }
             VerifySMSSandboxPhoneNumber => {
-                let input: sms::verify_sms_sandbox_phone_number::Input = self.decode()?;
+                let input: SandboxVerification = self.decode()?;
                 if input.password.as_str() != "12345" {
                     return Err(errors::wrong_one_time_password());
                 }
-                self.reply(&Done {})
+                self.reply(&VerifySmsSandboxPhoneNumberOutput {})
             }
             other => panic!("nothing answers {other:?}"),
         }
     }
 
     fn list_origination_numbers(&mut self) -> Answer {
-        let input: sms::list_origination_numbers::Input = self.decode()?;
-        let numbers = numbers(input.page.after()).map(|number| OriginationNumber {
-            number,
-            created: Timestamp::from_millis(1_700_000_000_123).unwrap(),
-            country: Some("US".to_owned()),
-            sms_type: SmsType::Transactional,
+        let input: AccountListing<ListOriginationNumbersInput> = self.decode()?;
+        let numbers = numbers(input.page.after()).map(|number| PhoneNumberInformation {
+            created_at: Timestamp::from_millis(1_700_000_000_123),
+            phone_number: number,
+            status: Some("ACTIVE".to_owned()),
+            iso2_country_code: Some("US".to_owned()),
+            route_type: Some(RouteType::Transactional),
+            number_capabilities: Some(vec![NumberCapability::Sms]),
         });
-        self.reply(&sms::list_origination_numbers::Output::new(&input.page, numbers))
+        self.reply(&ListOriginationNumbersOutput::new(&input.page, numbers))
     }
 }
 

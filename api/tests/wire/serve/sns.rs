@@ -2,16 +2,27 @@
 
 use api::error::ApiError;
 use api::sns::endpoint::{Endpoint, Protocol};
-use api::sns::list_subscriptions::Listed;
 use api::sns::message::Published;
-use api::sns::publish::Target;
-use api::sns::publish_batch::{Entry, Failed, Sent};
+use api::sns::page::AccountListing;
 use api::sns::subscription_arn::{SubscriptionId, SubscriptionRef};
 use api::sns::tags::Tags;
 use api::sns::topic_arn::TopicRef;
 use api::sns::topic_attributes::{Map, SubscriptionCounts, TopicSettings};
 use api::sns::topic_name::TopicName;
-use api::sns::{self, Done, Operation, errors, subscription_attributes, topic_attributes};
+use api::sns::{
+    BatchPublication, ConfirmSubscriptionOutput, ConfirmationAttempt, CreateTopicOutput,
+    DeleteTopicInput, Done, EmptyDataProtectionPolicy, GetDataProtectionPolicyInput,
+    GetDataProtectionPolicyOutput, GetSubscriptionAttributesInput, GetSubscriptionAttributesOutput,
+    GetTopicAttributesInput, GetTopicAttributesOutput, ListSubscriptionsByTopicOutput,
+    ListSubscriptionsInput, ListSubscriptionsOutput, ListTagsForResourceInput,
+    ListTagsForResourceOutput, ListTopicsInput, ListTopicsOutput, ListedSubscription,
+    NewSubscription, NewTopic, OnSubscription, OnTopic, Operation, Publication, PublishBatchOutput,
+    PublishBatchResultEntry, PublishOutput, PublishTarget, SubscribeOutput, SubscriptionUpdate,
+    TagResourceOutput, TopicGrant, TopicRevocation, TopicSubscriptionListing, TopicTagging,
+    TopicUntagging, TopicUpdate, UnsubscribeInput, UntagResourceOutput, errors,
+    subscription_attributes, topic_attributes,
+};
+use api::sqs::batch::{Entry, Failed};
 use api::sqs::sequence_number::SequenceNumber;
 use api::timestamp::Timestamp;
 
@@ -22,128 +33,144 @@ impl Server {
         use Operation::*;
         match operation {
             AddPermission => {
-                let input: sns::add_permission::Input = self.decode()?;
+                let input: TopicGrant = self.decode()?;
                 exists(&input.topic)?;
                 self.reply(&Done {})
             }
-            ConfirmSubscription => {
-                let input: sns::confirm_subscription::Input = self.decode()?;
-                if !input.token.starts_with("2336") {
-                    return Err(errors::unknown_token());
-                }
-                let subscription_arn = subscription(&input.topic, 1);
-                self.reply(&sns::confirm_subscription::Output { subscription_arn })
-            }
+            ConfirmSubscription => self.confirm_subscription(),
             CreateTopic => self.create_topic(),
             DeleteTopic => {
-                self.decode::<sns::delete_topic::Input>()?;
+                decode!(self, input: OnTopic<DeleteTopicInput> => { topic: input.topic });
                 self.reply(&Done {})
             }
             GetDataProtectionPolicy => {
-                let input: sns::get_data_protection_policy::Input = self.decode()?;
+                decode!(self, input: OnTopic<GetDataProtectionPolicyInput> => {
+                    topic: input.topic,
+                });
                 exists(&input.topic)?;
-                self.reply(&Done {})
+                self.reply(&GetDataProtectionPolicyOutput {})
             }
             GetSubscriptionAttributes => self.get_subscription_attributes(),
             GetTopicAttributes => self.get_topic_attributes(),
-            ListSubscriptions => {
-                let input: sns::list_subscriptions::Input = self.decode()?;
-                let news = TopicRef::own(&self.call.caller, TopicName::parse("news").unwrap());
-                let after = input.page.after().cloned();
-                let listed =
-                    listed(&news).filter(|listed| Some(&listed.subscription) > after.as_ref());
-                self.reply(&sns::list_subscriptions::Output::new(&input.page, listed))
-            }
-            ListSubscriptionsByTopic => {
-                let input: sns::list_subscriptions_by_topic::Input = self.decode()?;
-                exists(&input.topic)?;
-                let has_any = input.topic.name.as_str() != "empty";
-                let listed = listed(&input.topic).filter(|_| has_any);
-                self.reply(&sns::list_subscriptions::Output::new(&input.page, listed))
-            }
-            ListTagsForResource => {
-                let input: sns::list_tags_for_resource::Input = self.decode()?;
-                tagged(&input.topic)?;
-                let tags = [("Stage", ""), ("team", "shop & <more>")];
-                let tags = tags.map(|(key, value)| (key.to_owned(), value.to_owned()));
-                let has_any = input.topic.name.as_str() != "empty";
-                let tags: Tags = tags.into_iter().filter(|_| has_any).collect();
-                self.reply(&sns::list_tags_for_resource::Output::new(tags))
-            }
+            ListSubscriptions => self.list_subscriptions(),
+            ListSubscriptionsByTopic => self.list_subscriptions_by_topic(),
+            ListTagsForResource => self.list_tags_for_resource(),
             ListTopics => self.list_topics(),
             Publish => self.publish(),
             PublishBatch => self.publish_batch(),
             PutDataProtectionPolicy => {
-                let input: sns::put_data_protection_policy::Input = self.decode()?;
+                let input: EmptyDataProtectionPolicy = self.decode()?;
                 exists(&input.topic)?;
                 self.reply(&Done {})
             }
             RemovePermission => {
-                let input: sns::remove_permission::Input = self.decode()?;
+                let input: TopicRevocation = self.decode()?;
                 exists(&input.topic)?;
                 self.reply(&Done {})
             }
             SetSubscriptionAttributes => self.set_subscription_attributes(),
             SetTopicAttributes => {
-                let input: sns::set_topic_attributes::Input = self.decode()?;
+                let input: TopicUpdate = self.decode()?;
                 let after = input.change.apply_to(&exists(&input.topic)?, [Protocol::Sqs])?;
                 self.decoded.push(format!("after {after:?}"));
                 self.reply(&Done {})
             }
-            Subscribe => {
-                let input: sns::subscribe::Input = self.decode()?;
-                input.check_with(&TopicSettings::of(&exists(&input.topic)?))?;
-                let pending = input.endpoint.protocol.needs_confirmation();
-                let subscription = subscription(&input.topic, 1);
-                self.reply(&sns::subscribe::Output::new(&subscription, pending, input.return_arn))
-            }
+            Subscribe => self.subscribe(),
             TagResource => {
-                let input: sns::tag_resource::Input = self.decode()?;
+                let input: TopicTagging = self.decode()?;
                 tagged(&input.topic)?;
-                self.reply(&Done {})
+                self.reply(&TagResourceOutput {})
             }
             Unsubscribe => {
-                self.decode::<sns::unsubscribe::Input>()?;
+                decode!(self, input: OnSubscription<UnsubscribeInput> => {
+                    subscription: input.subscription,
+                });
                 self.reply(&Done {})
             }
             UntagResource => {
-                let input: sns::untag_resource::Input = self.decode()?;
+                let input: TopicUntagging = self.decode()?;
                 tagged(&input.topic)?;
-                self.reply(&Done {})
+                self.reply(&UntagResourceOutput {})
             }
             _ => self.platform(operation),
         }
     }
 
+    fn confirm_subscription(&mut self) -> Answer {
+        let input: ConfirmationAttempt = self.decode()?;
+        if !input.token.starts_with("2336") {
+            return Err(errors::unknown_token());
+        }
+        let subscription_arn = subscription(&input.topic, 1).to_string();
+        self.reply(&ConfirmSubscriptionOutput { subscription_arn: Some(subscription_arn) })
+    }
+
+    fn list_subscriptions(&mut self) -> Answer {
+        let input: AccountListing<ListSubscriptionsInput> = self.decode()?;
+        let news = TopicRef::own(&self.call.caller, TopicName::parse("news").unwrap());
+        let after = input.page.after().cloned();
+        let listed = listed(&news).filter(|listed| Some(&listed.subscription) > after.as_ref());
+        self.reply(&ListSubscriptionsOutput::new(&input.page, listed))
+    }
+
+    fn list_subscriptions_by_topic(&mut self) -> Answer {
+        let input: TopicSubscriptionListing = self.decode()?;
+        exists(&input.topic)?;
+        let has_any = input.topic.name.as_str() != "empty";
+        let listed = listed(&input.topic).filter(|_| has_any);
+        let page = ListSubscriptionsOutput::new(&input.page, listed);
+        self.reply(&ListSubscriptionsByTopicOutput::from(page))
+    }
+
+    fn list_tags_for_resource(&mut self) -> Answer {
+        decode!(self, input: OnTopic<ListTagsForResourceInput> => { topic: input.topic });
+        tagged(&input.topic)?;
+        let tags = [("Stage", ""), ("team", "shop & <more>")];
+        let tags = tags.map(|(key, value)| (key.to_owned(), value.to_owned()));
+        let has_any = input.topic.name.as_str() != "empty";
+        let tags: Tags = tags.into_iter().filter(|_| has_any).collect();
+        self.reply(&ListTagsForResourceOutput::new(tags))
+    }
+
+    fn subscribe(&mut self) -> Answer {
+        let input: NewSubscription = self.decode()?;
+        input.check_with(&TopicSettings::of(&exists(&input.topic)?))?;
+        let pending = input.endpoint.protocol.needs_confirmation();
+        let subscription = subscription(&input.topic, 1);
+        self.reply(&SubscribeOutput::new(&subscription, pending, input.return_arn))
+    }
+
     fn create_topic(&mut self) -> Answer {
-        let input: sns::create_topic::Input = self.decode()?;
+        let input: NewTopic = self.decode()?;
         let topic_arn = TopicRef::own(&self.call.caller, input.name);
         exists(&topic_arn)?;
-        self.reply(&sns::create_topic::Output { topic_arn })
+        self.reply(&CreateTopicOutput { topic_arn: Some(topic_arn.to_string()) })
     }
 
     fn get_topic_attributes(&mut self) -> Answer {
-        let input: sns::get_topic_attributes::Input = self.decode()?;
+        decode!(self, input: OnTopic<GetTopicAttributesInput> => { topic: input.topic });
         let attributes = exists(&input.topic)?;
         let counts = SubscriptionCounts { confirmed: 2, pending: 1, deleted: 0 };
         let archive = TopicSettings::of(&attributes).archive_ms;
         let begin = archive.and_then(|_| Timestamp::from_millis(1_700_000_000_123));
         let attributes = topic_attributes::shown(&input.topic, &attributes, counts, begin);
-        self.reply(&sns::get_topic_attributes::Output { attributes })
+        self.reply(&GetTopicAttributesOutput { attributes: Some(attributes) })
     }
 
     fn list_topics(&mut self) -> Answer {
-        let input: sns::list_topics::Input = self.decode()?;
+        let input: AccountListing<ListTopicsInput> = self.decode()?;
         let caller = self.call.caller.clone();
         let names = (0..101).map(|number| format!("topic-{number:03}"));
         let names = names.filter_map(|name| TopicName::parse(&name));
         let names = names.filter(|name| Some(name) > input.page.after());
         let topics = names.map(|name| TopicRef::own(&caller, name));
-        self.reply(&sns::list_topics::Output::new(&input.page, topics))
+        self.reply(&ListTopicsOutput::new(&input.page, topics))
     }
 
     fn get_subscription_attributes(&mut self) -> Answer {
-        let input: sns::get_subscription_attributes::Input = self.decode()?;
+        decode!(self, input: OnSubscription<GetSubscriptionAttributesInput> => {
+            subscription: input.subscription,
+        });
         let listed = subscribed(&input.subscription)?;
         let described = subscription_attributes::SubscriptionInfo {
             subscription: input.subscription,
@@ -157,11 +184,11 @@ impl Server {
         };
         let policy = ("FilterPolicy".to_owned(), r#"{"a":["<b>"]}"#.to_owned());
         let attributes = subscription_attributes::shown(&Map::from([policy]), &described);
-        self.reply(&sns::get_subscription_attributes::Output { attributes })
+        self.reply(&GetSubscriptionAttributesOutput { attributes: Some(attributes) })
     }
 
     fn set_subscription_attributes(&mut self) -> Answer {
-        let input: sns::set_subscription_attributes::Input = self.decode()?;
+        let input: SubscriptionUpdate = self.decode()?;
         let listed = subscribed(&input.subscription)?;
         let topic = TopicSettings::of(&exists(&input.subscription.topic)?);
         let after = input.change.apply_to(&Map::new(), &listed.endpoint, &topic)?;
@@ -170,29 +197,29 @@ impl Server {
     }
 
     fn publish(&mut self) -> Answer {
-        let input: sns::publish::Input = self.decode()?;
+        let input: Publication = self.decode()?;
         let fifo = match &input.target {
-            Target::Topic(topic) => {
+            PublishTarget::Topic(topic) => {
                 let settings = TopicSettings::of(&exists(topic)?);
                 self.published(&input.message.prepare(&settings)?);
                 settings.fifo
             }
-            Target::Endpoint(_) => return Err(errors::no_such_endpoint()),
-            Target::Phone(_) => false,
+            PublishTarget::Endpoint(_) => return Err(errors::no_such_endpoint()),
+            PublishTarget::Phone(_) => false,
         };
-        self.reply(&sns::publish::Output {
+        self.reply(&PublishOutput {
             message_id: MESSAGE_ID,
             sequence_number: fifo.then_some(SequenceNumber(41)),
         })
     }
 
     fn publish_batch(&mut self) -> Answer {
-        let input: sns::publish_batch::Input = self.decode()?;
+        let input: BatchPublication = self.decode()?;
         let settings = TopicSettings::of(&exists(&input.topic)?);
-        let mut output = sns::publish_batch::Output::default();
+        let mut output = PublishBatchOutput::default();
         for Entry { id, content } in input.prepare(&settings)? {
             match content {
-                Ok(_) => output.successful.push(Sent {
+                Ok(_) => output.successful.push(PublishBatchResultEntry {
                     id,
                     message_id: MESSAGE_ID,
                     sequence_number: settings.fifo.then_some(SequenceNumber(41)),
@@ -246,9 +273,9 @@ fn subscription(topic: &TopicRef, number: u8) -> SubscriptionRef {
 }
 
 /// The subscriptions of a topic: a queue, and an address that is yet to be confirmed.
-fn listed(topic: &TopicRef) -> impl Iterator<Item = Listed> + use<> {
+fn listed(topic: &TopicRef) -> impl Iterator<Item = ListedSubscription> + use<> {
     let queue = "arn:aws:sqs:us-east-1:000000000000:orders";
-    let of = |number, protocol, address: &str, pending| Listed {
+    let of = |number, protocol, address: &str, pending| ListedSubscription {
         subscription: subscription(topic, number),
         owner: topic.account.clone(),
         endpoint: Endpoint { protocol, address: address.to_owned() },
@@ -258,7 +285,7 @@ fn listed(topic: &TopicRef) -> impl Iterator<Item = Listed> + use<> {
     both.into_iter()
 }
 
-fn subscribed(subscription: &SubscriptionRef) -> Result<Listed, ApiError> {
+fn subscribed(subscription: &SubscriptionRef) -> Result<ListedSubscription, ApiError> {
     let found = listed(&subscription.topic).find(|listed| listed.subscription == *subscription);
     found.ok_or_else(errors::subscription_does_not_exist)
 }

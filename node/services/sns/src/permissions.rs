@@ -6,6 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api_sns::endpoint::Protocol;
+use api_sns::page::AccountListing;
 use api_sns::platform::*;
 use api_sns::sms::*;
 use api_sns::subscription_arn::SubscriptionRef;
@@ -33,44 +34,48 @@ pub(crate) const PRINCIPAL: &str = "sns.amazonaws.com";
 
 type Checked = Result<(), ApiError>;
 
-// Several operations share an input type, such as `DeleteTopic` and `GetTopicAttributes`.
 node_core::permissions! { Sns, |context, input|
-    publish::Input, publish_batch::Input
+    Publication, BatchPublication
         => context.authorize_input("SNS:Publish", input, &Keys::default());
-    create_topic::Input => create(context, input);
-    set_topic_attributes::Input => match context.is_root_of(input) {
+    NewTopic => create(context, input);
+    TopicUpdate => match context.is_root_of(input) {
         true => Ok(()),
         false => with_roles(context, input, &input.change.to_map()),
     };
-    create_platform_application::Input
+    NewPlatformApplication
         => with_roles(context, input, &input.attributes.clone().into_map());
-    set_platform_application_attributes::Input => {
+    PlatformApplicationUpdate => {
         // The handler reports an invalid change.
         let change = input.change().map(ApplicationAttributes::into_map);
         with_roles(context, input, &change.unwrap_or_default())
     };
-    set_sms_attributes::Input
+    SmsAttributeUpdate
         => with_roles(context, input, &input.change.clone().apply_to(&BTreeMap::new()));
-    tag_resource::Input => own_action(context, input, &request_tags(&input.tags));
-    untag_resource::Input => own_action(context, input, &tag_keys(&input.tag_keys));
-    subscribe::Input => new_subscription(context, input);
-    confirm_subscription::Input => on_subscription(context, &input.topic);
-    unsubscribe::Input, set_subscription_attributes::Input => match context.requester.account() {
+    TopicTagging => own_action(context, input, &request_tags(&input.tags));
+    TopicUntagging => own_action(context, input, &tag_keys(&input.tag_keys));
+    NewSubscription => new_subscription(context, input);
+    ConfirmationAttempt => on_subscription(context, &input.topic);
+    OnSubscription<GetSubscriptionAttributesInput>, OnSubscription<UnsubscribeInput>,
+    SubscriptionUpdate => match context.requester.account() {
         Some(_) => on_subscription(context, &input.subscription.topic),
         None => on_link(context, &input.subscription),
     };
 
-    add_permission::Input, remove_permission::Input, put_data_protection_policy::Input,
-    delete_topic::Input, list_tags_for_resource::Input,
-    list_topics::Input, list_subscriptions::Input, list_subscriptions_by_topic::Input,
-    delete_platform_application::Input, list_platform_applications::Input,
-    create_platform_endpoint::Input, delete_endpoint::Input, set_endpoint_attributes::Input,
-    list_endpoints_by_platform_application::Input,
-    get_sms_attributes::Input, list_origination_numbers::Input,
-    check_if_phone_number_is_opted_out::Input, list_phone_numbers_opted_out::Input,
-    get_sms_sandbox_account_status::Input, list_sms_sandbox_phone_numbers::Input,
-    create_sms_sandbox_phone_number::Input, verify_sms_sandbox_phone_number::Input,
-    delete_sms_sandbox_phone_number::Input
+    TopicGrant, TopicRevocation, EmptyDataProtectionPolicy,
+    OnTopic<DeleteTopicInput>, OnTopic<GetTopicAttributesInput>,
+    OnTopic<GetDataProtectionPolicyInput>, OnTopic<ListTagsForResourceInput>,
+    AccountListing<ListTopicsInput>, AccountListing<ListSubscriptionsInput>,
+    TopicSubscriptionListing,
+    OnPlatformApplication<DeletePlatformApplicationInput>,
+    OnPlatformApplication<GetPlatformApplicationAttributesInput>,
+    AccountListing<ListPlatformApplicationsInput>,
+    NewPlatformEndpoint, PlatformEndpointUpdate, PlatformEndpointListing,
+    OnPlatformEndpoint<DeleteEndpointInput>, OnPlatformEndpoint<GetEndpointAttributesInput>,
+    GetSmsAttributesInput, AccountListing<ListOriginationNumbersInput>,
+    OnPhoneNumber<CheckIfPhoneNumberIsOptedOutInput>, OnPhoneNumber<OptInPhoneNumberInput>,
+    AccountListing<ListPhoneNumbersOptedOutInput>,
+    GetSmsSandboxAccountStatusInput, AccountListing<ListSmsSandboxPhoneNumbersInput>,
+    NewSandboxNumber, SandboxVerification, OnPhoneNumber<DeleteSmsSandboxPhoneNumberInput>
         => own_action(context, input, &Keys::default());
 }
 
@@ -97,7 +102,7 @@ fn with_roles(
     pass_roles(request, set)
 }
 
-fn create(request: &Request<'_>, input: &create_topic::Input) -> Checked {
+fn create(request: &Request<'_>, input: &NewTopic) -> Checked {
     let keys = request_tags(input.tags.iter().flatten());
     own_action(request, input, &keys)?;
     pass_roles(request, &input.attributes.given)?;
@@ -107,7 +112,7 @@ fn create(request: &Request<'_>, input: &create_topic::Input) -> Checked {
     }
 }
 
-fn new_subscription(request: &Request<'_>, input: &subscribe::Input) -> Checked {
+fn new_subscription(request: &Request<'_>, input: &NewSubscription) -> Checked {
     let (protocol, address) = (input.endpoint.protocol, &input.endpoint.address);
     let keys = endpoint_keys(&protocol.to_string(), address);
     own_action(request, input, &keys)?;

@@ -1,14 +1,9 @@
-//! One module per operation, grouped into files by subject. Each has an `Input` and an `Output`.
-//! `Wire` is the request before it is checked.
+//! The checked inputs of operations on topics, and the constructors of their outputs.
 
-mod policies;
-pub mod publish;
-pub mod publish_batch;
+mod publish;
 mod subscriptions;
-mod tags;
 mod topics;
 
-pub use policies::*;
+pub use publish::*;
 pub use subscriptions::*;
-pub use tags::*;
 pub use topics::*;

@@ -6,7 +6,6 @@ use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::sigv4::Caller;
 use api_wire::types::{AccountId, Region, text};
-use serde::{Serialize, Serializer};
 
 use super::super::errors::{invalid, invalid_because};
 use super::super::topic_arn::{check_region, parts};
@@ -148,12 +147,6 @@ impl fmt::Display for ApplicationRef {
 impl fmt::Debug for ApplicationRef {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(self, f)
-    }
-}
-
-impl Serialize for ApplicationRef {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_str(self)
     }
 }
 

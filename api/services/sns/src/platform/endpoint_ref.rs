@@ -7,7 +7,6 @@ use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::sigv4::Caller;
 use api_wire::types::{AccountId, MessageId, Region};
-use serde::{Serialize, Serializer};
 
 use super::super::errors::{invalid, invalid_because};
 use super::super::topic_arn::{check_region, parts};
@@ -96,12 +95,6 @@ impl fmt::Display for EndpointRef {
 impl fmt::Debug for EndpointRef {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(self, f)
-    }
-}
-
-impl Serialize for EndpointRef {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_str(self)
     }
 }
 

@@ -9,7 +9,6 @@ mod endpoint_ref;
 mod events;
 mod ops;
 mod platforms;
-mod wire;
 
 pub use application_attributes::{ApplicationAttributes, ApplicationSettings};
 pub use application_ref::{ApplicationName, ApplicationRef};

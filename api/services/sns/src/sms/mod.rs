@@ -4,7 +4,6 @@ mod ops;
 mod phone_number;
 mod sandbox;
 mod sms_attributes;
-mod wire;
 
 pub use ops::*;
 pub use phone_number::PhoneNumber;

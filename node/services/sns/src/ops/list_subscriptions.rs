@@ -1,11 +1,13 @@
 //! Lists subscriptions.
 
 use api_sns::endpoint::{Endpoint, Protocol};
-use api_sns::list_subscriptions::{self, Listed};
-use api_sns::list_subscriptions_by_topic;
-use api_sns::page::PAGE_LENGTH;
+use api_sns::page::{AccountListing, PAGE_LENGTH};
 use api_sns::subscription_arn::SubscriptionRef;
 use api_sns::topic_arn::TopicRef;
+use api_sns::{
+    ListSubscriptionsByTopicOutput, ListSubscriptionsInput, ListSubscriptionsOutput,
+    ListedSubscription, TopicSubscriptionListing,
+};
 use api_wire::types::AccountId;
 use futures::future::join_all;
 use raft::command::topic::{List, Subscription};
@@ -23,8 +25,8 @@ const TOPICS_AT_ONCE: usize = 16;
 /// topics are queried in name order until the page is full.
 pub(super) async fn list_subscriptions(
     context: &Context<'_>,
-    input: list_subscriptions::Input,
-) -> Result<list_subscriptions::Output> {
+    input: AccountListing<ListSubscriptionsInput>,
+) -> Result<ListSubscriptionsOutput> {
     let after = input.page.after();
     // Start with the topic on which the previous page ended.
     let mut topics: Vec<TopicRef> = after.iter().map(|last| last.topic.clone()).collect();
@@ -43,14 +45,14 @@ pub(super) async fn list_subscriptions(
             break;
         }
     }
-    Ok(list_subscriptions::Output::new(&input.page, listed.into_iter()))
+    Ok(ListSubscriptionsOutput::new(&input.page, listed.into_iter()))
 }
 
 async fn ask(
     context: &Context<'_>,
     topic: &TopicRef,
     after: Option<&SubscriptionRef>,
-) -> Result<Vec<Listed>> {
+) -> Result<Vec<ListedSubscription>> {
     match context.resource::<Topic>(&topic_key(topic)).await? {
         Some(view) => of_topic(context, topic, &view, after).await,
         // The topic was deleted meanwhile.
@@ -64,7 +66,7 @@ pub(super) async fn of_topic(
     topic: &TopicRef,
     view: &TopicView,
     after: Option<&SubscriptionRef>,
-) -> Result<Vec<Listed>> {
+) -> Result<Vec<ListedSubscription>> {
     let list = List {
         after: after.map_or_else(Vec::new, |last| last.id.0.to_vec()).into(),
         max: PAGE_LENGTH as u32 + 1,
@@ -75,8 +77,8 @@ pub(super) async fn of_topic(
     listed.collect()
 }
 
-fn listed(topic: &TopicRef, subscription: &Subscription) -> Result<Listed> {
-    Ok(Listed {
+fn listed(topic: &TopicRef, subscription: &Subscription) -> Result<ListedSubscription> {
+    Ok(ListedSubscription {
         subscription: subscription_ref(topic, subscription)?,
         owner: owner(subscription)?,
         endpoint: endpoint(subscription)?,
@@ -100,10 +102,10 @@ pub(super) fn endpoint(subscription: &Subscription) -> Result<Endpoint> {
 
 pub(super) async fn list_subscriptions_by_topic(
     context: &Context<'_>,
-    input: list_subscriptions_by_topic::Input,
-) -> Result<list_subscriptions_by_topic::Output> {
+    input: TopicSubscriptionListing,
+) -> Result<ListSubscriptionsByTopicOutput> {
     let topic = current_topic(context, &input.topic).await?;
     let after = input.page.after();
     let listed = of_topic(context, &input.topic, &topic, after).await?;
-    Ok(list_subscriptions_by_topic::Output::new(&input.page, listed.into_iter()))
+    Ok(ListSubscriptionsOutput::new(&input.page, listed.into_iter()).into())
 }

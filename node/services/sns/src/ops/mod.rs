@@ -36,54 +36,21 @@ mod topics;
 pub(crate) use accept::accept;
 pub(crate) use certificate::certificate;
 
+// `with_handlers!` finds each handler by the name of its operation.
+use list_subscriptions::*;
+use platform::*;
+use publish::*;
+use sms::*;
+use subscribe::*;
+use subscription_attributes::*;
+use tags::*;
+use topic_attributes::*;
+use topics::*;
+
 type Context<'a> = node_core::service::Context<'a, Sns>;
 type Result<T> = std::result::Result<T, ApiError>;
 
-node_core::handlers! {
-    Sns serves api_sns;
-    AddPermission => topic_attributes::add_permission,
-    CheckIfPhoneNumberIsOptedOut => sms::check_if_phone_number_is_opted_out,
-    ConfirmSubscription => subscribe::confirm_subscription,
-    CreatePlatformApplication => platform::create_platform_application,
-    CreatePlatformEndpoint => platform::create_platform_endpoint,
-    CreateSMSSandboxPhoneNumber => sms::create_sms_sandbox_phone_number,
-    CreateTopic => topics::create_topic,
-    DeleteEndpoint => platform::delete_endpoint,
-    DeletePlatformApplication => platform::delete_platform_application,
-    DeleteSMSSandboxPhoneNumber => sms::delete_sms_sandbox_phone_number,
-    DeleteTopic => topics::delete_topic,
-    GetDataProtectionPolicy => topic_attributes::get_data_protection_policy,
-    GetEndpointAttributes => platform::get_endpoint_attributes,
-    GetPlatformApplicationAttributes => platform::get_platform_application_attributes,
-    GetSMSAttributes => sms::get_sms_attributes,
-    GetSMSSandboxAccountStatus => sms::get_sms_sandbox_account_status,
-    GetSubscriptionAttributes => subscription_attributes::get_subscription_attributes,
-    GetTopicAttributes => topic_attributes::get_topic_attributes,
-    ListEndpointsByPlatformApplication => platform::list_endpoints_by_platform_application,
-    ListOriginationNumbers => sms::list_origination_numbers,
-    ListPhoneNumbersOptedOut => sms::list_phone_numbers_opted_out,
-    ListPlatformApplications => platform::list_platform_applications,
-    ListSMSSandboxPhoneNumbers => sms::list_sms_sandbox_phone_numbers,
-    ListSubscriptions => list_subscriptions::list_subscriptions,
-    ListSubscriptionsByTopic => list_subscriptions::list_subscriptions_by_topic,
-    ListTagsForResource => tags::list_tags_for_resource,
-    ListTopics => topics::list_topics,
-    OptInPhoneNumber => sms::opt_in_phone_number,
-    Publish => publish::publish,
-    PublishBatch => publish::publish_batch,
-    PutDataProtectionPolicy => topic_attributes::put_data_protection_policy,
-    RemovePermission => topic_attributes::remove_permission,
-    SetEndpointAttributes => platform::set_endpoint_attributes,
-    SetPlatformApplicationAttributes => platform::set_platform_application_attributes,
-    SetSMSAttributes => sms::set_sms_attributes,
-    SetSubscriptionAttributes => subscription_attributes::set_subscription_attributes,
-    SetTopicAttributes => topic_attributes::set_topic_attributes,
-    Subscribe => subscribe::subscribe,
-    TagResource => tags::tag_resource,
-    Unsubscribe => subscribe::unsubscribe,
-    UntagResource => tags::untag_resource,
-    VerifySMSSandboxPhoneNumber => sms::verify_sms_sandbox_phone_number,
-}
+api_sns::with_handlers!(node_core::handlers! { Sns serves api_sns; });
 
 /// Looks up a topic. Fails if it does not exist.
 async fn find_topic(context: &Context<'_>, topic: &TopicRef) -> Result<Arc<TopicView>> {

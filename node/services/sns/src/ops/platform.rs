@@ -3,17 +3,21 @@
 
 use std::sync::Arc;
 
-use api_sns::errors;
 use api_sns::message::Published;
-use api_sns::page::PAGE_LENGTH;
+use api_sns::page::{AccountListing, PAGE_LENGTH};
 use api_sns::platform::{
-    ApplicationRef, DeviceAttributes, EndpointRef, EventType, create_platform_application,
-    create_platform_endpoint, delete_endpoint, delete_platform_application,
-    get_endpoint_attributes, get_platform_application_attributes,
-    list_endpoints_by_platform_application, list_platform_applications, set_endpoint_attributes,
-    set_platform_application_attributes,
+    ApplicationRef, DeviceAttributes, EndpointRef, EventType, NewPlatformApplication,
+    NewPlatformEndpoint, OnPlatformApplication, OnPlatformEndpoint, PlatformApplicationUpdate,
+    PlatformEndpointListing, PlatformEndpointUpdate,
 };
 use api_sns::push;
+use api_sns::{
+    CreatePlatformApplicationOutput, CreatePlatformEndpointOutput, DeleteEndpointInput,
+    DeletePlatformApplicationInput, Done, GetEndpointAttributesInput, GetEndpointAttributesOutput,
+    GetPlatformApplicationAttributesInput, GetPlatformApplicationAttributesOutput,
+    ListEndpointsByPlatformApplicationOutput, ListPlatformApplicationsInput,
+    ListPlatformApplicationsOutput, errors,
+};
 use api_wire::error::{ApiError, service_unavailable};
 use api_wire::types::MessageId;
 use bytes::Bytes;
@@ -95,8 +99,8 @@ fn taken(application: &ApplicationRef, item: &Item) -> ApiError {
 /// Returns the existing application if its attributes match.
 pub(super) async fn create_platform_application(
     context: &Context<'_>,
-    input: create_platform_application::Input,
-) -> Result<create_platform_application::Output> {
+    input: NewPlatformApplication,
+) -> Result<CreatePlatformApplicationOutput> {
     let attributes = input.attributes.into_map();
     let create = CreateResource {
         key: Some(application_key(&input.application)),
@@ -108,13 +112,14 @@ pub(super) async fn create_platform_application(
     };
     let (invocation, differs) = (context.invocation.clone(), errors::application_exists);
     create_once_free(context, invocation, create, differs, errors::topic_does_not_exist).await?;
-    Ok(create_platform_application::Output { platform_application_arn: input.application })
+    let platform_application_arn = Some(input.application.to_string());
+    Ok(CreatePlatformApplicationOutput { platform_application_arn })
 }
 
 pub(super) async fn list_platform_applications(
     context: &Context<'_>,
-    input: list_platform_applications::Input,
-) -> Result<list_platform_applications::Output> {
+    input: AccountListing<ListPlatformApplicationsInput>,
+) -> Result<ListPlatformApplicationsOutput> {
     context.catch_up().await?;
     let first = context.own_key(ResourceType::PlatformApplication, "");
     let after = input.page.after().map(|last| application_key(last).name);
@@ -126,42 +131,42 @@ pub(super) async fn list_platform_applications(
         });
         found.collect()
     });
-    Ok(list_platform_applications::Output::new(&input.page, applications.into_iter()))
+    Ok(ListPlatformApplicationsOutput::new(&input.page, applications.into_iter()))
 }
 
 pub(super) async fn get_platform_application_attributes(
     context: &Context<'_>,
-    input: get_platform_application_attributes::Input,
-) -> Result<get_platform_application_attributes::Output> {
+    input: OnPlatformApplication<GetPlatformApplicationAttributesInput>,
+) -> Result<GetPlatformApplicationAttributesOutput> {
     context.catch_up().await?;
     let missing = errors::application_does_not_exist;
     let application = find_application(context, &input.application, missing).await?;
-    Ok(get_platform_application_attributes::Output::new(&application.record.attributes))
+    Ok(GetPlatformApplicationAttributesOutput::new(&application.record.attributes))
 }
 
 pub(super) async fn set_platform_application_attributes(
     context: &Context<'_>,
-    input: set_platform_application_attributes::Input,
-) -> Result<set_platform_application_attributes::Output> {
+    input: PlatformApplicationUpdate,
+) -> Result<Done> {
     let key = application_key(&input.application);
     let missing = errors::application_does_not_exist;
     let change = |view: &ApplicationView| Ok(input.change()?.apply_to(&view.record.attributes));
     context.update(&key, missing, change).await?;
-    Ok(set_platform_application_attributes::Output {})
+    Ok(Done {})
 }
 
 /// Deletes an application and its endpoints. Succeeds if it does not exist.
 pub(super) async fn delete_platform_application(
     context: &Context<'_>,
-    input: delete_platform_application::Input,
-) -> Result<delete_platform_application::Output> {
+    input: OnPlatformApplication<DeletePlatformApplicationInput>,
+) -> Result<Done> {
     let delete = CatalogOp::DeleteResource(application_key(&input.application));
     match context.catalog_answer(delete).await? {
-        CatalogAnswer::Done(_) => Ok(delete_platform_application::Output {}),
+        CatalogAnswer::Done(_) => Ok(Done {}),
         CatalogAnswer::Rejected(rejection)
             if rejection.reason() == RejectionReason::NoSuchResource =>
         {
-            Ok(delete_platform_application::Output {})
+            Ok(Done {})
         }
         other => Err(unexpected_reply(&other)),
     }
@@ -170,8 +175,8 @@ pub(super) async fn delete_platform_application(
 /// Returns the existing endpoint for the token if its attributes match.
 pub(super) async fn create_platform_endpoint(
     context: &Context<'_>,
-    input: create_platform_endpoint::Input,
-) -> Result<create_platform_endpoint::Output> {
+    input: NewPlatformEndpoint,
+) -> Result<CreatePlatformEndpointOutput> {
     // Another node may just have stored the topics for events.
     context.catch_up().await?;
     let missing = errors::application_does_not_exist;
@@ -191,13 +196,13 @@ pub(super) async fn create_platform_endpoint(
             endpoint
         }
     };
-    Ok(create_platform_endpoint::Output { endpoint_arn: endpoint })
+    Ok(CreatePlatformEndpointOutput { endpoint_arn: Some(endpoint.to_string()) })
 }
 
 pub(super) async fn list_endpoints_by_platform_application(
     context: &Context<'_>,
-    input: list_endpoints_by_platform_application::Input,
-) -> Result<list_endpoints_by_platform_application::Output> {
+    input: PlatformEndpointListing,
+) -> Result<ListEndpointsByPlatformApplicationOutput> {
     let missing = errors::application_does_not_exist;
     let application = find_application(context, &input.application, missing).await?;
     let after = input.page.after().copied().unwrap_or_default();
@@ -207,24 +212,24 @@ pub(super) async fn list_endpoints_by_platform_application(
         Ok((item.number, endpoint, device_attributes(item)?))
     });
     let listed: Vec<_> = listed.collect::<Result<_>>()?;
-    Ok(list_endpoints_by_platform_application::Output::new(&input.page, listed.into_iter()))
+    Ok(ListEndpointsByPlatformApplicationOutput::new(&input.page, listed.into_iter()))
 }
 
 pub(super) async fn get_endpoint_attributes(
     context: &Context<'_>,
-    input: get_endpoint_attributes::Input,
-) -> Result<get_endpoint_attributes::Output> {
+    input: OnPlatformEndpoint<GetEndpointAttributesInput>,
+) -> Result<GetEndpointAttributesOutput> {
     let missing = errors::endpoint_does_not_exist;
     let application = find_application(context, &input.endpoint.application, missing).await?;
     let found = find_device(context, &application, &input.endpoint).await?;
     let device = found.ok_or_else(missing)?;
-    Ok(get_endpoint_attributes::Output::new(&device))
+    Ok(GetEndpointAttributesOutput::new(&device))
 }
 
 pub(super) async fn set_endpoint_attributes(
     context: &Context<'_>,
-    input: set_endpoint_attributes::Input,
-) -> Result<set_endpoint_attributes::Output> {
+    input: PlatformEndpointUpdate,
+) -> Result<Done> {
     context.catch_up().await?;
     let missing = errors::endpoint_does_not_exist;
     let endpoint = &input.endpoint;
@@ -239,15 +244,15 @@ pub(super) async fn set_endpoint_attributes(
     };
     match ItemStore::of(context, &application).update(endpoint.id.0, &change).await? {
         Some(other) => Err(taken(&endpoint.application, &other)),
-        None => Ok(set_endpoint_attributes::Output {}),
+        None => Ok(Done {}),
     }
 }
 
 /// Succeeds if the endpoint does not exist.
 pub(super) async fn delete_endpoint(
     context: &Context<'_>,
-    input: delete_endpoint::Input,
-) -> Result<delete_endpoint::Output> {
+    input: OnPlatformEndpoint<DeleteEndpointInput>,
+) -> Result<Done> {
     context.catch_up().await?;
     let (endpoint, key) = (&input.endpoint, application_key(&input.endpoint.application));
     if let Some(application) = context.resource::<PlatformApplication>(&key).await? {
@@ -260,11 +265,11 @@ pub(super) async fn delete_endpoint(
             None => store.remove(key).await?,
         }
     }
-    Ok(delete_endpoint::Output {})
+    Ok(Done {})
 }
 
 /// Publishes a message to one platform endpoint.
-pub(super) async fn publish(
+pub(super) async fn publish_to_endpoint(
     context: &Context<'_>,
     endpoint: &EndpointRef,
     message: Published,

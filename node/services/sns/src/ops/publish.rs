@@ -1,9 +1,11 @@
 //! Publishes messages to a topic, a platform endpoint or a phone.
 
-use api_sns::errors;
 use api_sns::message::{Published, trace};
-use api_sns::publish::{self, Target};
-use api_sns::publish_batch::{self, Entry, Failed, Sent};
+use api_sns::{
+    BatchPublication, Publication, PublishBatchOutput, PublishBatchResultEntry, PublishOutput,
+    PublishTarget, errors,
+};
+use api_sqs::batch::{Entry, Failed};
 use api_sqs::message_attributes;
 use api_sqs::sequence_number::SequenceNumber;
 use api_wire::error;
@@ -27,25 +29,22 @@ static KEY_ERRORS: KeyErrors = KeyErrors {
     denied: &errors::KMS_ACCESS_DENIED,
 };
 
-pub(super) async fn publish(
-    context: &Context<'_>,
-    input: publish::Input,
-) -> Result<publish::Output> {
+pub(super) async fn publish(context: &Context<'_>, input: Publication) -> Result<PublishOutput> {
     let topic = match &input.target {
-        Target::Topic(topic) => find_topic(context, topic).await?,
-        Target::Endpoint(endpoint) => {
-            let published = platform::publish(context, endpoint, input.message);
-            return published.await.map(publish::Output::alone);
+        PublishTarget::Topic(topic) => find_topic(context, topic).await?,
+        PublishTarget::Endpoint(endpoint) => {
+            let published = platform::publish_to_endpoint(context, endpoint, input.message);
+            return published.await.map(PublishOutput::direct);
         }
-        Target::Phone(number) => {
-            let published = sms::publish(context, number, input.message);
-            return published.await.map(publish::Output::alone);
+        PublishTarget::Phone(number) => {
+            let published = sms::publish_to_phone(context, number, input.message);
+            return published.await.map(PublishOutput::direct);
         }
     };
     let message = input.message.prepare(&topic.settings)?;
     let mut published = add(context, &topic, vec![message]).await?;
     let published = published.pop().ok_or_else(error::internal_failure)?;
-    Ok(publish::Output { message_id: published.id, sequence_number: published.sequence })
+    Ok(PublishOutput { message_id: published.id, sequence_number: published.sequence })
 }
 
 /// A message that is in the topic's log.
@@ -136,10 +135,10 @@ pub(super) fn attributes(own: Vec<message_attributes::MessageAttribute>, call: &
 
 pub(super) async fn publish_batch(
     context: &Context<'_>,
-    input: publish_batch::Input,
-) -> Result<publish_batch::Output> {
+    input: BatchPublication,
+) -> Result<PublishBatchOutput> {
     let topic = find_topic(context, &input.topic).await?;
-    let mut output = publish_batch::Output::default();
+    let mut output = PublishBatchOutput::default();
     let (mut ids, mut messages) = (Vec::new(), Vec::new());
     for Entry { id, content } in input.prepare(&topic.settings)? {
         match content {
@@ -154,7 +153,7 @@ pub(super) async fn publish_batch(
         return Ok(output);
     }
     let added = add(context, &topic, messages).await?;
-    let sent = ids.into_iter().zip(added).map(|(id, added)| Sent {
+    let sent = ids.into_iter().zip(added).map(|(id, added)| PublishBatchResultEntry {
         id,
         message_id: added.id,
         sequence_number: added.sequence,

@@ -7,14 +7,20 @@
 use std::sync::Arc;
 
 use api_sns::endpoint::Protocol;
-use api_sns::errors;
 use api_sns::message::Published;
+use api_sns::page::AccountListing;
 use api_sns::sms::{
-    PhoneNumber, SandboxNumber, check_if_phone_number_is_opted_out,
-    create_sms_sandbox_phone_number, delete_sms_sandbox_phone_number, get_sms_attributes,
-    get_sms_sandbox_account_status, list_origination_numbers, list_phone_numbers_opted_out,
-    list_sms_sandbox_phone_numbers, opt_in_phone_number, set_sms_attributes,
-    verify_sms_sandbox_phone_number,
+    NewSandboxNumber, OnPhoneNumber, PhoneNumber, SandboxNumber, SandboxVerification,
+    SmsAttributeUpdate,
+};
+use api_sns::{
+    CheckIfPhoneNumberIsOptedOutInput, CheckIfPhoneNumberIsOptedOutOutput,
+    CreateSmsSandboxPhoneNumberOutput, DeleteSmsSandboxPhoneNumberInput,
+    DeleteSmsSandboxPhoneNumberOutput, GetSmsAttributesInput, GetSmsAttributesOutput,
+    GetSmsSandboxAccountStatusInput, GetSmsSandboxAccountStatusOutput, ListOriginationNumbersInput,
+    ListOriginationNumbersOutput, ListPhoneNumbersOptedOutInput, ListPhoneNumbersOptedOutOutput,
+    ListSmsSandboxPhoneNumbersInput, ListSmsSandboxPhoneNumbersOutput, OptInPhoneNumberInput,
+    OptInPhoneNumberOutput, SetSmsAttributesOutput, VerifySmsSandboxPhoneNumberOutput, errors,
 };
 use api_wire::error;
 use api_wire::types::MessageId;
@@ -83,18 +89,18 @@ fn behind(
 
 pub(super) async fn get_sms_attributes(
     context: &Context<'_>,
-    input: get_sms_attributes::Input,
-) -> Result<get_sms_attributes::Output> {
+    input: GetSmsAttributesInput,
+) -> Result<GetSmsAttributesOutput> {
     context.catch_up().await?;
     let view = known_text_messages(context).await?;
     let attributes = view.map(|view| view.record.attributes.clone());
-    Ok(get_sms_attributes::Output::new(&input, attributes.unwrap_or_default()))
+    Ok(GetSmsAttributesOutput::new(&input, attributes.unwrap_or_default()))
 }
 
 pub(super) async fn set_sms_attributes(
     context: &Context<'_>,
-    input: set_sms_attributes::Input,
-) -> Result<set_sms_attributes::Output> {
+    input: SmsAttributeUpdate,
+) -> Result<SetSmsAttributesOutput> {
     let view = ensure_text_messages(context).await?;
     let key = view.record.key.clone().unwrap_or_default();
     // The resource is never deleted.
@@ -102,64 +108,64 @@ pub(super) async fn set_sms_attributes(
     let change =
         |view: &TextMessagesView| Ok(input.change.clone().apply_to(&view.record.attributes));
     context.update(&key, missing, change).await?;
-    Ok(set_sms_attributes::Output {})
+    Ok(SetSmsAttributesOutput {})
 }
 
 pub(super) async fn check_if_phone_number_is_opted_out(
     context: &Context<'_>,
-    input: check_if_phone_number_is_opted_out::Input,
-) -> Result<check_if_phone_number_is_opted_out::Output> {
+    input: OnPhoneNumber<CheckIfPhoneNumberIsOptedOutInput>,
+) -> Result<CheckIfPhoneNumberIsOptedOutOutput> {
     let is_opted_out = match known_text_messages(context).await? {
         Some(view) => {
             read_phone(ItemStore::of(context, &view), input.number.as_str()).await?.opted_out
         }
         None => false,
     };
-    Ok(check_if_phone_number_is_opted_out::Output { is_opted_out })
+    Ok(CheckIfPhoneNumberIsOptedOutOutput { is_opted_out: Some(is_opted_out) })
 }
 
 pub(super) async fn list_phone_numbers_opted_out(
     context: &Context<'_>,
-    input: list_phone_numbers_opted_out::Input,
-) -> Result<list_phone_numbers_opted_out::Output> {
+    input: AccountListing<ListPhoneNumbersOptedOutInput>,
+) -> Result<ListPhoneNumbersOptedOutOutput> {
     let phones = behind(read_phones(context).await?, input.page.after());
     let opted_out = phones.filter(|(_, phone)| phone.opted_out);
-    Ok(list_phone_numbers_opted_out::Output::new(&input.page, opted_out.map(|(number, _)| number)))
+    Ok(ListPhoneNumbersOptedOutOutput::new(&input.page, opted_out.map(|(number, _)| number)))
 }
 
 /// AWS allows this once in 30 days per number. Here, the gateway can report the opt-out again.
 pub(super) async fn opt_in_phone_number(
     context: &Context<'_>,
-    input: opt_in_phone_number::Input,
-) -> Result<opt_in_phone_number::Output> {
+    input: OnPhoneNumber<OptInPhoneNumberInput>,
+) -> Result<OptInPhoneNumberOutput> {
     if let Some(view) = known_text_messages(context).await? {
         let change = |phone| Ok(Phone { opted_out: false, ..phone });
         change_phone(ItemStore::of(context, &view), input.number.as_str(), &change).await?;
     }
-    Ok(opt_in_phone_number::Output {})
+    Ok(OptInPhoneNumberOutput {})
 }
 
 /// Always empty: the gateway chooses the origination numbers.
 pub(super) async fn list_origination_numbers(
     _: &Context<'_>,
-    input: list_origination_numbers::Input,
-) -> Result<list_origination_numbers::Output> {
-    Ok(list_origination_numbers::Output::new(&input.page, std::iter::empty()))
+    input: AccountListing<ListOriginationNumbersInput>,
+) -> Result<ListOriginationNumbersOutput> {
+    Ok(ListOriginationNumbersOutput::new(&input.page, std::iter::empty()))
 }
 
 /// No account is in the sandbox: the gateway's operator decides who gets messages.
 pub(super) async fn get_sms_sandbox_account_status(
     _: &Context<'_>,
-    _: get_sms_sandbox_account_status::Input,
-) -> Result<get_sms_sandbox_account_status::Output> {
-    Ok(get_sms_sandbox_account_status::Output { is_in_sandbox: false })
+    _: GetSmsSandboxAccountStatusInput,
+) -> Result<GetSmsSandboxAccountStatusOutput> {
+    Ok(GetSmsSandboxAccountStatusOutput { is_in_sandbox: false })
 }
 
 /// Sends a one-time password to the number. An existing number gets a new password.
 pub(super) async fn create_sms_sandbox_phone_number(
     context: &Context<'_>,
-    input: create_sms_sandbox_phone_number::Input,
-) -> Result<create_sms_sandbox_phone_number::Output> {
+    input: NewSandboxNumber,
+) -> Result<CreateSmsSandboxPhoneNumberOutput> {
     check_gateway(context, Protocol::Sms)?;
     let view = ensure_text_messages(context).await?;
     if read_phone(ItemStore::of(context, &view), input.number.as_str()).await?.opted_out {
@@ -192,13 +198,13 @@ pub(super) async fn create_sms_sandbox_phone_number(
     // A retry generates a new password, so it must send a new message.
     let invocation = fresh_invocation(&context.backend.env);
     direct_message::send(context, invocation, &view, message).await?;
-    Ok(create_sms_sandbox_phone_number::Output {})
+    Ok(CreateSmsSandboxPhoneNumberOutput {})
 }
 
 pub(super) async fn verify_sms_sandbox_phone_number(
     context: &Context<'_>,
-    input: verify_sms_sandbox_phone_number::Input,
-) -> Result<verify_sms_sandbox_phone_number::Output> {
+    input: SandboxVerification,
+) -> Result<VerifySmsSandboxPhoneNumberOutput> {
     let view = known_text_messages(context).await?;
     let view = view.ok_or_else(errors::phone_number_not_in_sandbox)?;
     let now = context.backend.env.clock.now().0;
@@ -213,24 +219,24 @@ pub(super) async fn verify_sms_sandbox_phone_number(
         Ok(Phone { verified: true, ..phone })
     };
     change_phone(ItemStore::of(context, &view), input.number.as_str(), &change).await?;
-    Ok(verify_sms_sandbox_phone_number::Output {})
+    Ok(VerifySmsSandboxPhoneNumberOutput {})
 }
 
 pub(super) async fn list_sms_sandbox_phone_numbers(
     context: &Context<'_>,
-    input: list_sms_sandbox_phone_numbers::Input,
-) -> Result<list_sms_sandbox_phone_numbers::Output> {
+    input: AccountListing<ListSmsSandboxPhoneNumbersInput>,
+) -> Result<ListSmsSandboxPhoneNumbersOutput> {
     let phones = behind(read_phones(context).await?, input.page.after());
     let sandboxed = phones.filter(|(_, phone)| phone.sandboxed);
     let listed =
         sandboxed.map(|(number, phone)| SandboxNumber { number, verified: phone.verified });
-    Ok(list_sms_sandbox_phone_numbers::Output::new(&input.page, listed))
+    Ok(ListSmsSandboxPhoneNumbersOutput::new(&input.page, listed))
 }
 
 pub(super) async fn delete_sms_sandbox_phone_number(
     context: &Context<'_>,
-    input: delete_sms_sandbox_phone_number::Input,
-) -> Result<delete_sms_sandbox_phone_number::Output> {
+    input: OnPhoneNumber<DeleteSmsSandboxPhoneNumberInput>,
+) -> Result<DeleteSmsSandboxPhoneNumberOutput> {
     let view = known_text_messages(context).await?;
     let view = view.ok_or_else(errors::phone_number_not_in_sandbox)?;
     let change = |phone: Phone| match phone.sandboxed {
@@ -238,11 +244,11 @@ pub(super) async fn delete_sms_sandbox_phone_number(
         false => Err(errors::phone_number_not_in_sandbox()),
     };
     change_phone(ItemStore::of(context, &view), input.number.as_str(), &change).await?;
-    Ok(delete_sms_sandbox_phone_number::Output {})
+    Ok(DeleteSmsSandboxPhoneNumberOutput {})
 }
 
 /// An opted-out number gets nothing. As on AWS, the publisher sees no error.
-pub(super) async fn publish(
+pub(super) async fn publish_to_phone(
     context: &Context<'_>,
     number: &PhoneNumber,
     message: Published,

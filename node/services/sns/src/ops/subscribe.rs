@@ -5,7 +5,10 @@ use std::time::Duration;
 use api_sns::endpoint::{Endpoint, Protocol};
 use api_sns::platform::EndpointRef;
 use api_sns::subscription_attributes::{CREATED_FUNCTION, SubscriptionSettings};
-use api_sns::{confirm_subscription, errors, subscribe, unsubscribe};
+use api_sns::{
+    ConfirmSubscriptionOutput, ConfirmationAttempt, Done, NewSubscription, OnSubscription,
+    SubscribeOutput, UnsubscribeInput, errors,
+};
 use bytes::Bytes;
 use node_core::service::functions::Location;
 use node_core::service::update::Attributes;
@@ -34,8 +37,8 @@ const KEY_TIMEOUT: Duration = Duration::from_secs(5);
 /// of other accounts must confirm first. Repeating the call resends the confirmation.
 pub(super) async fn subscribe(
     context: &Context<'_>,
-    input: subscribe::Input,
-) -> Result<subscribe::Output> {
+    input: NewSubscription,
+) -> Result<SubscribeOutput> {
     let topic = find_topic(context, &input.topic).await?;
     input.check_with(&topic.settings)?;
     check_endpoint(context, &input.endpoint).await?;
@@ -75,13 +78,13 @@ pub(super) async fn subscribe(
         }
     }
     let arn = subscription_ref(&input.topic, &subscription)?;
-    Ok(subscribe::Output::new(&arn, subscription.is_pending(), input.return_arn))
+    Ok(SubscribeOutput::new(&arn, subscription.is_pending(), input.return_arn))
 }
 
 /// Creates what a subscription's deliveries need, and returns the subscription to store.
 async fn prepare(
     context: &Context<'_>,
-    input: &subscribe::Input,
+    input: &NewSubscription,
     topic: &TopicView,
 ) -> Result<Subscription> {
     let (protocol, env) = (input.endpoint.protocol, &context.backend.env);
@@ -139,8 +142,8 @@ async fn check_endpoint(context: &Context<'_>, endpoint: &Endpoint) -> Result<()
 /// As on AWS, the token decides: `TopicArn` only has to be in the same region.
 pub(super) async fn confirm_subscription(
     context: &Context<'_>,
-    input: confirm_subscription::Input,
-) -> Result<confirm_subscription::Output> {
+    input: ConfirmationAttempt,
+) -> Result<ConfirmSubscriptionOutput> {
     let unknown = || {
         // This only records the denial. The caller gets AWS's error.
         let (topic, reason) = (input.topic.to_string(), "because its token is invalid");
@@ -166,8 +169,8 @@ pub(super) async fn confirm_subscription(
             && context.call.caller.access_key.is_some(),
     };
     match ask_topic(context, &topic, TopicOp::Confirm(confirm)).await? {
-        TopicAnswer::Subscription(subscription) => Ok(confirm_subscription::Output {
-            subscription_arn: subscription_ref(&name, &subscription)?,
+        TopicAnswer::Subscription(subscription) => Ok(ConfirmSubscriptionOutput {
+            subscription_arn: Some(subscription_ref(&name, &subscription)?.to_string()),
         }),
         TopicAnswer::Rejected(_) => Err(unknown()),
         other => Err(unexpected_reply(&other)),
@@ -177,12 +180,12 @@ pub(super) async fn confirm_subscription(
 /// Succeeds if the subscription does not exist.
 pub(super) async fn unsubscribe(
     context: &Context<'_>,
-    input: unsubscribe::Input,
-) -> Result<unsubscribe::Output> {
+    input: OnSubscription<UnsubscribeInput>,
+) -> Result<Done> {
     let found = find_subscription(context, &input.subscription).await;
     let (topic, subscription) = match found {
         Err(error) if error == errors::subscription_does_not_exist() => {
-            return Ok(unsubscribe::Output {});
+            return Ok(Done {});
         }
         found => found?,
     };
@@ -202,7 +205,7 @@ pub(super) async fn unsubscribe(
         let (name, kind) = (&input.subscription.topic, DeliveryKind::UnsubscribeConfirmation);
         confirmations::send(context, name, &topic, &subscription, kind, &token).await?;
     }
-    Ok(unsubscribe::Output {})
+    Ok(Done {})
 }
 
 /// AWS lets an endpoint restore a subscription that someone other than its owner ended, for example
@@ -240,7 +243,7 @@ pub(super) fn check_gateway(context: &Context<'_>, protocol: Protocol) -> Result
 }
 
 /// The attributes of a new subscription, with the hidden one for a function.
-async fn stored_attributes(context: &Context<'_>, input: &subscribe::Input) -> Result<Attributes> {
+async fn stored_attributes(context: &Context<'_>, input: &NewSubscription) -> Result<Attributes> {
     let mut attributes = input.attributes.clone();
     if input.endpoint.protocol == Protocol::Lambda
         && let Location::Catalog = find_function(context, &input.endpoint.address).await?

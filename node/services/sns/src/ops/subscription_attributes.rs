@@ -3,7 +3,10 @@
 use api_sns::delivery_policy::EffectivePolicy;
 use api_sns::endpoint::Protocol;
 use api_sns::subscription_attributes::{SubscriptionInfo, shown};
-use api_sns::{errors, get_subscription_attributes, set_subscription_attributes};
+use api_sns::{
+    Done, GetSubscriptionAttributesInput, GetSubscriptionAttributesOutput, OnSubscription,
+    SubscriptionUpdate, errors,
+};
 use api_wire::timestamp::Timestamp;
 use raft::command::topic::{Replay, SetSubscription, TopicAnswer, TopicOp};
 
@@ -13,8 +16,8 @@ use crate::permissions::{check_attributes, check_change};
 
 pub(super) async fn get_subscription_attributes(
     context: &Context<'_>,
-    input: get_subscription_attributes::Input,
-) -> Result<get_subscription_attributes::Output> {
+    input: OnSubscription<GetSubscriptionAttributesInput>,
+) -> Result<GetSubscriptionAttributesOutput> {
     let (topic, subscription) = find_subscription(context, &input.subscription).await?;
     let endpoint = endpoint(&subscription)?;
     let has_policy = matches!(endpoint.protocol, Protocol::Http | Protocol::Https);
@@ -32,15 +35,15 @@ pub(super) async fn get_subscription_attributes(
         effective_delivery_policy: has_policy.then(policy),
         subscription: input.subscription,
     };
-    Ok(get_subscription_attributes::Output {
-        attributes: shown(&subscription.attributes, &described),
+    Ok(GetSubscriptionAttributesOutput {
+        attributes: Some(shown(&subscription.attributes, &described)),
     })
 }
 
 pub(super) async fn set_subscription_attributes(
     context: &Context<'_>,
-    input: set_subscription_attributes::Input,
-) -> Result<set_subscription_attributes::Output> {
+    input: SubscriptionUpdate,
+) -> Result<Done> {
     let (topic, subscription) = find_subscription(context, &input.subscription).await?;
     check_change(context, &input.subscription.topic, &subscription)?;
     let before = &subscription.attributes;
@@ -55,7 +58,7 @@ pub(super) async fn set_subscription_attributes(
     check_attributes(context, &input.subscription.topic, &changes)?;
     let set = SetSubscription { id: subscription.id.clone(), changes, replay };
     match ask_topic(context, &topic, TopicOp::SetSubscription(set)).await? {
-        TopicAnswer::Subscription(_) => Ok(set_subscription_attributes::Output {}),
+        TopicAnswer::Subscription(_) => Ok(Done {}),
         // The only possible rejection: the subscription has ended meanwhile.
         TopicAnswer::Rejected(_) => Err(errors::subscription_does_not_exist()),
         other => Err(unexpected_reply(&other)),

@@ -2,7 +2,10 @@
 
 use api_sns::tags::TAGS_MAX;
 use api_sns::topic_arn::TopicRef;
-use api_sns::{Done, errors, list_tags_for_resource as list, tag_resource, untag_resource};
+use api_sns::{
+    ListTagsForResourceInput, ListTagsForResourceOutput, OnTopic, TagResourceOutput, TopicTagging,
+    TopicUntagging, UntagResourceOutput, errors,
+};
 use node_core::service::Taggable;
 
 use super::{Context, Result};
@@ -10,23 +13,23 @@ use crate::view::topic_key;
 
 pub(super) async fn list_tags_for_resource(
     context: &Context<'_>,
-    input: list::Input,
-) -> Result<list::Output> {
-    Ok(list::Output::new(taggable(&input.topic).list(context).await?))
+    input: OnTopic<ListTagsForResourceInput>,
+) -> Result<ListTagsForResourceOutput> {
+    Ok(ListTagsForResourceOutput::new(taggable(&input.topic).list(context).await?))
 }
 
 pub(super) async fn tag_resource(
     context: &Context<'_>,
-    input: tag_resource::Input,
-) -> Result<tag_resource::Output> {
-    taggable(&input.topic).tag(context, input.tags).await.map(|()| Done {})
+    input: TopicTagging,
+) -> Result<TagResourceOutput> {
+    taggable(&input.topic).tag(context, input.tags).await.map(|()| TagResourceOutput {})
 }
 
 pub(super) async fn untag_resource(
     context: &Context<'_>,
-    input: untag_resource::Input,
-) -> Result<untag_resource::Output> {
-    taggable(&input.topic).untag(context, input.tag_keys).await.map(|()| Done {})
+    input: TopicUntagging,
+) -> Result<UntagResourceOutput> {
+    taggable(&input.topic).untag(context, input.tag_keys).await.map(|()| UntagResourceOutput {})
 }
 
 fn taggable(topic: &TopicRef) -> Taggable {

@@ -4,8 +4,9 @@ use api_sns::endpoint::Protocol;
 use api_sns::topic_arn::TopicRef;
 use api_sns::topic_attributes::{SubscriptionCounts, shown};
 use api_sns::{
-    add_permission, errors, get_data_protection_policy, get_topic_attributes, policy,
-    put_data_protection_policy, remove_permission, set_topic_attributes,
+    Done, EmptyDataProtectionPolicy, GetDataProtectionPolicyInput, GetDataProtectionPolicyOutput,
+    GetTopicAttributesInput, GetTopicAttributesOutput, OnTopic, TopicGrant, TopicRevocation,
+    TopicUpdate, errors, policy,
 };
 use api_wire::timestamp::Timestamp;
 use node_core::service::update::Attributes;
@@ -20,8 +21,8 @@ const SUBSCRIPTIONS_MAX: u32 = 1_000;
 
 pub(super) async fn get_topic_attributes(
     context: &Context<'_>,
-    input: get_topic_attributes::Input,
-) -> Result<get_topic_attributes::Output> {
+    input: OnTopic<GetTopicAttributesInput>,
+) -> Result<GetTopicAttributesOutput> {
     let topic = current_topic(context, &input.topic).await?;
     let listed = read_subscriptions(context, &topic, List::default()).await?;
     let counts = SubscriptionCounts {
@@ -32,15 +33,15 @@ pub(super) async fn get_topic_attributes(
 
     let archive_begin = Timestamp::from_millis(listed.archive_begin_ms);
     let archive_begin = archive_begin.filter(|_| listed.archive_begin_ms > 0);
-    Ok(get_topic_attributes::Output {
-        attributes: shown(&input.topic, &topic.record.attributes, counts, archive_begin),
+    Ok(GetTopicAttributesOutput {
+        attributes: Some(shown(&input.topic, &topic.record.attributes, counts, archive_begin)),
     })
 }
 
 pub(super) async fn set_topic_attributes(
     context: &Context<'_>,
-    input: set_topic_attributes::Input,
-) -> Result<set_topic_attributes::Output> {
+    input: TopicUpdate,
+) -> Result<Done> {
     let mut subscribed: Vec<Protocol> = Vec::new();
     if input.change.depends_on_subscriptions() {
         let topic = current_topic(context, &input.topic).await?;
@@ -60,45 +61,42 @@ pub(super) async fn set_topic_attributes(
         let topic = current_topic(context, &input.topic).await?;
         ask_topic(context, &topic, TopicOp::Configure(topic.configure())).await?;
     }
-    Ok(set_topic_attributes::Output {})
+    Ok(Done {})
 }
 
-pub(super) async fn add_permission(
-    context: &Context<'_>,
-    input: add_permission::Input,
-) -> Result<add_permission::Output> {
+pub(super) async fn add_permission(context: &Context<'_>, input: TopicGrant) -> Result<Done> {
     change_topic(context, &input.topic, |topic| {
         policy::with_permission(&topic.record.attributes, &input)
     })
     .await?;
-    Ok(add_permission::Output {})
+    Ok(Done {})
 }
 
 pub(super) async fn remove_permission(
     context: &Context<'_>,
-    input: remove_permission::Input,
-) -> Result<remove_permission::Output> {
+    input: TopicRevocation,
+) -> Result<Done> {
     change_topic(context, &input.topic, |topic| {
         Ok(policy::without_permission(&topic.record.attributes, &input))
     })
     .await?;
-    Ok(remove_permission::Output {})
+    Ok(Done {})
 }
 
 pub(super) async fn get_data_protection_policy(
     context: &Context<'_>,
-    input: get_data_protection_policy::Input,
-) -> Result<get_data_protection_policy::Output> {
+    input: OnTopic<GetDataProtectionPolicyInput>,
+) -> Result<GetDataProtectionPolicyOutput> {
     current_topic(context, &input.topic).await?;
-    Ok(get_data_protection_policy::Output {})
+    Ok(GetDataProtectionPolicyOutput {})
 }
 
 pub(super) async fn put_data_protection_policy(
     context: &Context<'_>,
-    input: put_data_protection_policy::Input,
-) -> Result<put_data_protection_policy::Output> {
+    input: EmptyDataProtectionPolicy,
+) -> Result<Done> {
     current_topic(context, &input.topic).await?;
-    Ok(put_data_protection_policy::Output {})
+    Ok(Done {})
 }
 
 /// `change` returns the topic's new attributes.

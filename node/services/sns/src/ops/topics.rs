@@ -1,9 +1,12 @@
 //! Creates, deletes and lists topics.
 
-use api_sns::page::PAGE_LENGTH;
+use api_sns::page::{AccountListing, PAGE_LENGTH};
 use api_sns::topic_arn::TopicRef;
 use api_sns::topic_name::TopicName;
-use api_sns::{create_topic, delete_topic, errors, list_topics};
+use api_sns::{
+    CreateTopicOutput, DeleteTopicInput, Done, ListTopicsInput, ListTopicsOutput, NewTopic,
+    OnTopic, errors,
+};
 use node_core::service::create::create_once_free;
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceType,
@@ -14,8 +17,8 @@ use crate::view::{Topic, topic_key};
 
 pub(super) async fn create_topic(
     context: &Context<'_>,
-    input: create_topic::Input,
-) -> Result<create_topic::Output> {
+    input: NewTopic,
+) -> Result<CreateTopicOutput> {
     let topic = TopicRef::own(&context.call.caller, input.name);
     let command = CreateResource {
         key: Some(topic_key(&topic)),
@@ -35,7 +38,7 @@ pub(super) async fn create_topic(
     // An existing topic must have the given tags. It may have more.
     let mut tags = input.tags.iter().flatten();
     match tags.all(|(key, value)| record.tags.get(key) == Some(value)) {
-        true => Ok(create_topic::Output { topic_arn: topic }),
+        true => Ok(CreateTopicOutput { topic_arn: Some(topic.to_string()) }),
         false => Err(errors::topic_has_other_tags()),
     }
 }
@@ -43,19 +46,19 @@ pub(super) async fn create_topic(
 /// Succeeds if the topic does not exist.
 pub(super) async fn delete_topic(
     context: &Context<'_>,
-    input: delete_topic::Input,
-) -> Result<delete_topic::Output> {
+    input: OnTopic<DeleteTopicInput>,
+) -> Result<Done> {
     let key = topic_key(&input.topic);
     let topic = context.resource::<Topic>(&key).await?;
     if topic.is_some_and(|topic| topic.settings.archive_ms.is_some()) {
         return Err(errors::topic_has_archive());
     }
     match context.catalog_answer(CatalogOp::DeleteResource(key)).await? {
-        CatalogAnswer::Done(_) => Ok(delete_topic::Output {}),
+        CatalogAnswer::Done(_) => Ok(Done {}),
         CatalogAnswer::Rejected(rejection)
             if rejection.reason() == RejectionReason::NoSuchResource =>
         {
-            Ok(delete_topic::Output {})
+            Ok(Done {})
         }
         other => Err(unexpected_reply(&other)),
     }
@@ -63,10 +66,10 @@ pub(super) async fn delete_topic(
 
 pub(super) async fn list_topics(
     context: &Context<'_>,
-    input: list_topics::Input,
-) -> Result<list_topics::Output> {
+    input: AccountListing<ListTopicsInput>,
+) -> Result<ListTopicsOutput> {
     let topics = own_topics(context, input.page.after(), PAGE_LENGTH + 1).await?;
-    Ok(list_topics::Output::new(&input.page, topics.into_iter()))
+    Ok(ListTopicsOutput::new(&input.page, topics.into_iter()))
 }
 
 /// The caller's topics after a name, in the order of their names.
