@@ -22,6 +22,8 @@ EXPORT = re.compile(r"^\s*pub use ([^;]+);", re.M)
 LEAF = re.compile(r"(\w+)\s*(?=[,}]|$)")
 # A type that an implementation of a trait names.
 ASSOCIATED = re.compile(r"^\s+type \w+ = ([^;]+);", re.M)
+# A hand-written type in a public field of generated code.
+IN_GENERATED = re.compile(r"\bcrate::(?:\w+::)*([A-Z]\w*)")
 WORD = re.compile(r"\w+")
 
 
@@ -77,6 +79,7 @@ def too_public(crate, texts):
     used = set(WORD.findall("\n".join(others)))
     for text in own.values():
         used.update(*map(WORD.findall, ASSOCIATED.findall(text)))
+    used.update(IN_GENERATED.findall(own.get(Path(crate, "src/generated.rs"), "")))
     left = [item for path, text in own.items() if path.name != "generated.rs" for item in items(path, text)]
     while True:
         shown = [item for item in left if item.name in used]
