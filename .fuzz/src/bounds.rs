@@ -6,12 +6,11 @@ use api::services::Call;
 use api::sigv4::Caller;
 use api::sqs::attributes::{self, Map, QueueSettings};
 use api::sqs::batch::{Entry, EntryId};
-use api::sqs::change_message_visibility::Change;
 use api::sqs::message::{OutgoingMessage, PreparedMessage, SentBy};
 use api::sqs::queue_arn::QueueArn;
 use api::sqs::queue_url::QueueRef;
 use api::sqs::tags::Tags;
-use api::sqs::{self, body};
+use api::sqs::{self, Change, body};
 use api::types::AccountId;
 
 /// Decodes the input of a call and checks it. Fails as the call would.
@@ -19,77 +18,75 @@ pub fn check(call: &Call, operation: sqs::Operation) -> Result<(), ApiError> {
     use sqs::Operation::*;
     match operation {
         AddPermission => permission(&call.decode()?),
-        CancelMessageMoveTask => {
-            arn(&call.decode::<sqs::cancel_message_move_task::Input>()?.task.source)
-        }
+        CancelMessageMoveTask => arn(&call.decode::<sqs::CancelMessageMoveTask>()?.task.source),
         ChangeMessageVisibility => {
-            let input: sqs::change_message_visibility::Input = call.decode()?;
+            let input: sqs::ChangeMessageVisibility = call.decode()?;
             queue(&input.queue);
             input.change.iter().for_each(change);
         }
         ChangeMessageVisibilityBatch => {
-            let input: sqs::change_message_visibility_batch::Input = call.decode()?;
+            let input: sqs::ChangeMessageVisibilityBatch = call.decode()?;
             queue(&input.queue);
             entries(&input.entries).for_each(change);
         }
         CreateQueue => {
-            let input: sqs::create_queue::Input = call.decode()?;
+            let input: sqs::CreateQueue = call.decode()?;
             new_attributes(&input.attributes, input.name.is_fifo());
             tags(&input.tags, 50);
         }
-        DeleteMessage => queue(&call.decode::<sqs::delete_message::Input>()?.queue),
+        DeleteMessage => queue(&call.decode::<sqs::DeleteMessage>()?.queue),
         DeleteMessageBatch => {
-            let input: sqs::delete_message_batch::Input = call.decode()?;
+            let input: sqs::DeleteMessageBatch = call.decode()?;
             queue(&input.queue);
             entries(&input.entries).for_each(drop);
         }
-        DeleteQueue => queue(&call.decode::<sqs::delete_queue::Input>()?.queue),
-        GetQueueAttributes => queue(&call.decode::<sqs::get_queue_attributes::Input>()?.queue),
-        GetQueueUrl => drop(call.decode::<sqs::get_queue_url::Input>()?),
+        DeleteQueue => queue(&call.decode::<sqs::OnQueue<sqs::DeleteQueueInput>>()?.queue),
+        GetQueueAttributes => queue(&call.decode::<sqs::GetQueueAttributes>()?.queue),
+        GetQueueUrl => drop(call.decode::<sqs::GetQueueUrl>()?),
         ListDeadLetterSourceQueues => {
-            let input: sqs::list_dead_letter_source_queues::Input = call.decode()?;
+            let input: sqs::ListDeadLetterSourceQueues = call.decode()?;
             queue(&input.queue);
             drop(input.page()?);
         }
         ListMessageMoveTasks => {
-            let input: sqs::list_message_move_tasks::Input = call.decode()?;
+            let input: sqs::ListMessageMoveTasks = call.decode()?;
             arn(&input.source);
             assert!((1..=10).contains(&input.results_max));
         }
-        ListQueueTags => queue(&call.decode::<sqs::list_queue_tags::Input>()?.queue),
-        ListQueues => drop(call.decode::<sqs::list_queues::Input>()?.page(&call.caller)?),
-        PurgeQueue => queue(&call.decode::<sqs::purge_queue::Input>()?.queue),
+        ListQueueTags => queue(&call.decode::<sqs::OnQueue<sqs::ListQueueTagsInput>>()?.queue),
+        ListQueues => drop(call.decode::<sqs::ListQueues>()?.page(&call.caller)?),
+        PurgeQueue => queue(&call.decode::<sqs::OnQueue<sqs::PurgeQueueInput>>()?.queue),
         ReceiveMessage => receive(&call.decode()?),
-        RemovePermission => queue(&call.decode::<sqs::remove_permission::Input>()?.queue),
+        RemovePermission => queue(&call.decode::<sqs::RemoveQueuePermission>()?.queue),
         SendMessage => {
-            let input: sqs::send_message::Input = call.decode()?;
+            let input: sqs::SendMessage = call.decode()?;
             queue(&input.queue);
             message(&input.message, SentBy::Single);
         }
         SendMessageBatch => {
-            let input: sqs::send_message_batch::Input = call.decode()?;
+            let input: sqs::SendMessageBatch = call.decode()?;
             queue(&input.queue);
             let sizes = entries(&input.entries).map(|outgoing| message(outgoing, SentBy::Batch));
             assert!(sizes.sum::<usize>() <= 1 << 20);
         }
         SetQueueAttributes => {
-            let input: sqs::set_queue_attributes::Input = call.decode()?;
+            let input: sqs::SetQueueAttributes = call.decode()?;
             queue(&input.queue);
             changes(&input.changes, input.queue.name.is_fifo());
         }
         StartMessageMoveTask => {
-            let input: sqs::start_message_move_task::Input = call.decode()?;
+            let input: sqs::StartMessageMoveTask = call.decode()?;
             arn(&input.source);
             input.destination.iter().for_each(arn);
             assert!(input.rate_max.is_none_or(|rate| (1..=500).contains(&rate)));
         }
         TagQueue => {
-            let input: sqs::tag_queue::Input = call.decode()?;
+            let input: sqs::TagQueue = call.decode()?;
             queue(&input.queue);
             tags(&input.tags, 50);
         }
         UntagQueue => {
-            let input: sqs::untag_queue::Input = call.decode()?;
+            let input: sqs::UntagQueue = call.decode()?;
             assert!(input.keys.iter().all(|key| (1..=128).contains(&key.chars().count())));
         }
     }
@@ -163,14 +160,14 @@ fn change(change: &Change) {
     assert!(change.visibility_timeout_seconds <= 43_200);
 }
 
-fn permission(input: &sqs::add_permission::Input) {
+fn permission(input: &sqs::AddQueuePermission) {
     queue(&input.queue);
     assert!((1..=80).contains(&input.label.len()));
     assert!((1..=50).contains(&input.accounts.len()));
     assert!((1..=7).contains(&input.actions.len()));
 }
 
-fn receive(input: &sqs::receive_message::Input) {
+fn receive(input: &sqs::ReceiveMessage) {
     queue(&input.queue);
     assert!((1..=10).contains(&input.messages_max));
     assert!(input.visibility_timeout_seconds.is_none_or(|seconds| seconds <= 43_200));

@@ -12,8 +12,8 @@ use std::sync::Arc;
 use api::cloudwatch::math::{LabelContext, MetricKey, Plan, Selector, Window};
 use api::cloudwatch::{Metric, MetricDataQuery, MetricStat};
 use api::services::{Call, recognise};
+use api::sqs::ListQueues;
 use api::sqs::attributes::{self, Map, QueueSettings, Redrive};
-use api::sqs::list_queues;
 use api::sqs::move_task::TaskHandle;
 use api::sqs::queue_arn::QueueArn;
 use api::sqs::queue_name::QueueName;
@@ -155,19 +155,17 @@ fn pages(text: &str) {
         let page = list(&token).page(&call.caller).expect("the token is ours");
         let after = page.after().unwrap_or_default().to_owned();
         let rest = names.iter().copied().filter(|name| *name > after.as_str());
-        let output = list_queues::Output::new(&page, rest, str::to_owned);
-        let output = serde_json::to_value(&output).expect("a page has a form in JSON");
-        let urls = output["QueueUrls"].as_array().into_iter().flatten();
-        seen.extend(urls.map(|url| url.as_str().expect("URLs are texts").to_owned()));
-        match output["NextToken"].as_str() {
-            Some(next) => next.clone_into(&mut token),
+        let (urls, next_token) = page.fill(rest, str::to_owned);
+        seen.extend(urls);
+        match next_token {
+            Some(next) => token = next,
             None => break,
         }
     }
     assert_eq!(seen, names);
 }
 
-fn list(token: &str) -> list_queues::Input {
+fn list(token: &str) -> ListQueues {
     let body = serde_json::json!({"MaxResults": 2, "NextToken": token});
     let call = call(&body.to_string());
     call.decode().expect("a token is looked at with its list")

@@ -7,7 +7,7 @@ use std::hint::black_box;
 
 use api::protocol::Recognised;
 use api::services::recognise;
-use api::sqs::send_message::Input;
+use api::sqs::SendMessage;
 use bytes::Bytes;
 use criterion::{Criterion, criterion_group, criterion_main};
 use http::Request;
@@ -32,7 +32,7 @@ fn decoding(criterion: &mut Criterion) {
             bench.iter(|| {
                 let call = recognise(black_box(&head), black_box(&body));
                 let call = call.and_then(Recognised::authenticate).unwrap();
-                call.decode::<Input>().unwrap()
+                call.decode::<SendMessage>().unwrap()
             });
         });
     }

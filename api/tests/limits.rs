@@ -7,7 +7,7 @@ use api::sqs::attributes::{QueueSettings, complete};
 use api::sqs::message::SentBy;
 use api::sqs::receipt::ReceiptHandle;
 use api::sqs::sequence_number::SequenceNumber;
-use api::sqs::{errors, send_message, send_message_batch};
+use api::sqs::{SendMessage, SendMessageBatch, errors};
 use api::text::Text;
 use api::types::{Blob, MessageId};
 use bytes::Bytes;
@@ -79,20 +79,18 @@ fn bodies_are_unpacked_where_clients_may_compress_them() {
 #[test]
 fn a_message_has_at_most_one_mebibyte() {
     let settings = QueueSettings::of(&complete(&Default::default(), false));
-    let input: send_message::Input = decode("SendMessage", message(MIB)).unwrap();
+    let input: SendMessage = decode("SendMessage", message(MIB)).unwrap();
     assert_eq!(input.message.prepare(&settings, SentBy::Single).unwrap().body.len(), MIB);
-    let error = decode::<send_message::Input>("SendMessage", message(MIB + 1)).unwrap_err();
+    let error = decode::<SendMessage>("SendMessage", message(MIB + 1)).unwrap_err();
     assert_eq!(error, errors::message_too_long(MIB, false));
 }
 
 #[test]
 fn a_batch_has_at_most_one_mebibyte_with_all_attributes() {
     let half = MIB / 2;
-    assert!(
-        decode::<send_message_batch::Input>("SendMessageBatch", batch([half - 20, half])).is_ok()
-    );
-    let error = decode::<send_message_batch::Input>("SendMessageBatch", batch([half - 19, half]))
-        .unwrap_err();
+    assert!(decode::<SendMessageBatch>("SendMessageBatch", batch([half - 20, half])).is_ok());
+    let error =
+        decode::<SendMessageBatch>("SendMessageBatch", batch([half - 19, half])).unwrap_err();
     assert_eq!(error, errors::batch_request_too_long(MIB + 1, MIB));
 }
 

@@ -1,15 +1,18 @@
-//! The Simple Queue Service: its operation table and the code that operations share.
+//! The Simple Queue Service: its requests, responses and errors.
 //!
-//! Each operation has a module in `ops` with an `Input` and an `Output`. An input is checked in two
-//! steps: during decoding without the queue, then against [`attributes::QueueSettings`].
+//! The wire types are generated from `operations.toml`. The checks are hand-written, because SQS
+//! has error messages of its own. A request is checked in two steps: in `ops` without the queue,
+//! then against [`attributes::QueueSettings`].
 
-use api_wire::protocol::{Codec, Member, Service, operations};
+use api_wire::protocol::{Codec, Member, Service};
 
 pub mod attributes;
 pub mod batch;
 pub mod body;
 pub mod dead_letters;
 pub mod errors;
+#[rustfmt::skip]
+mod generated;
 pub mod md5;
 pub mod message;
 pub mod message_attributes;
@@ -26,6 +29,7 @@ pub mod tags;
 pub mod trace_header;
 pub(crate) mod wire;
 
+pub use generated::*;
 pub use ops::*;
 
 /// The service description for the protocol layer.
@@ -76,44 +80,3 @@ const MEMBERS: &[Member] = &[
 
 /// Lists that begin with a lower-case letter where the query protocol answers in JSON.
 const QUERY_JSON_NAMES: &[(&str, &str)] = &[("Messages", "messages"), ("QueueUrls", "queueUrls")];
-
-/// The output of operations that return nothing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
-pub struct Done {}
-
-operations! {
-    AddPermission { on_resource: true, has_result: false, members: &[] }
-    CancelMessageMoveTask { on_resource: false, has_result: true, members: &[] }
-    ChangeMessageVisibility { on_resource: true, has_result: false, members: &[] }
-    ChangeMessageVisibilityBatch { on_resource: true, has_result: true, members: &[
-        Member::list("Entries", "ChangeMessageVisibilityBatchRequestEntry"),
-        Member::list("Successful", "ChangeMessageVisibilityBatchResultEntry"),
-    ] }
-    CreateQueue { on_resource: false, has_result: true, members: &[] }
-    DeleteMessage { on_resource: true, has_result: false, members: &[] }
-    DeleteMessageBatch { on_resource: true, has_result: true, members: &[
-        Member::list("Entries", "DeleteMessageBatchRequestEntry"),
-        Member::list("Successful", "DeleteMessageBatchResultEntry"),
-    ] }
-    DeleteQueue { on_resource: true, has_result: false, members: &[] }
-    GetQueueAttributes { on_resource: true, has_result: true, members: &[] }
-    GetQueueUrl { on_resource: true, has_result: true, members: &[] }
-    ListDeadLetterSourceQueues { on_resource: true, has_result: true, members: &[] }
-    ListMessageMoveTasks { on_resource: false, has_result: true, members: &[
-        Member::list("Results", "ListMessageMoveTasksResultEntry"),
-    ] }
-    ListQueueTags { on_resource: true, has_result: true, members: &[] }
-    ListQueues { on_resource: false, has_result: true, members: &[] }
-    PurgeQueue { on_resource: true, has_result: false, members: &[] }
-    ReceiveMessage { on_resource: true, has_result: true, members: &[] }
-    RemovePermission { on_resource: true, has_result: false, members: &[] }
-    SendMessage { on_resource: true, has_result: true, members: &[] }
-    SendMessageBatch { on_resource: true, has_result: true, members: &[
-        Member::list("Entries", "SendMessageBatchRequestEntry"),
-        Member::list("Successful", "SendMessageBatchResultEntry"),
-    ] }
-    SetQueueAttributes { on_resource: true, has_result: false, members: &[] }
-    StartMessageMoveTask { on_resource: false, has_result: true, members: &[] }
-    TagQueue { on_resource: true, has_result: false, members: &[] }
-    UntagQueue { on_resource: true, has_result: false, members: &[] }
-}

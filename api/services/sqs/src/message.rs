@@ -8,8 +8,9 @@ use bytes::Bytes;
 use sha2::{Digest, Sha256};
 
 use super::attributes::QueueSettings;
+use super::generated::MessageAttributeValue;
 use super::md5::Md5Hex;
-use super::message_attributes::{self, MessageAttribute, ValueWire};
+use super::message_attributes::{self, MessageAttribute};
 use super::{body, errors, trace_header, wire};
 
 /// A batch of messages, and so any message, has at most this many bytes.
@@ -26,9 +27,9 @@ pub struct MessageWire {
     /// `DelaySeconds`.
     pub delay_seconds: Option<wire::Integer>,
     /// `MessageAttributes`.
-    pub attributes: Option<BTreeMap<String, ValueWire>>,
+    pub attributes: Option<BTreeMap<String, MessageAttributeValue>>,
     /// `MessageSystemAttributes`.
-    pub system_attributes: Option<BTreeMap<String, ValueWire>>,
+    pub system_attributes: Option<BTreeMap<String, MessageAttributeValue>>,
     /// `MessageDeduplicationId`.
     pub deduplication_id: Option<String>,
     /// `MessageGroupId`.

@@ -6,11 +6,12 @@ use api_wire::error::ApiError;
 use api_wire::text::Text;
 use api_wire::types::Blob;
 use bytes::Bytes;
-use serde::{Deserialize, Serialize};
+use serde::{Serialize, Serializer};
 
 use super::errors::{
     UNSUPPORTED_OPERATION, bad_character_in_attribute, invalid_message_attribute as invalid,
 };
+use super::generated::MessageAttributeValue;
 use super::{body::bad_character, number, trace_header};
 
 const ATTRIBUTES_MAX: usize = 10;
@@ -61,18 +62,7 @@ impl MessageAttribute {
     }
 }
 
-/// A value in a request.
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "PascalCase")]
-pub struct ValueWire {
-    data_type: Option<String>,
-    string_value: Option<String>,
-    binary_value: Option<Blob>,
-    string_list_values: Option<Vec<String>>,
-    binary_list_values: Option<Vec<Blob>>,
-}
-
-impl ValueWire {
+impl MessageAttributeValue {
     /// Its contribution to the message size: type plus value.
     pub fn size(&self) -> usize {
         let text = |text: &Option<String>| text.as_ref().map_or(0, String::len);
@@ -81,10 +71,27 @@ impl ValueWire {
     }
 }
 
+/// The attributes of a message in a response, which lists them as a map.
+#[derive(Debug)]
+pub struct ReturnedAttributes(pub(crate) Vec<MessageAttribute>);
+
+impl ReturnedAttributes {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+}
+
+impl Serialize for ReturnedAttributes {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let pairs = self.0.iter().map(|attribute| (&attribute.name, ValueOutput::of(attribute)));
+        serializer.collect_map(pairs)
+    }
+}
+
 /// A value in a response.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "PascalCase")]
-pub struct ValueOutput {
+struct ValueOutput {
     #[serde(skip_serializing_if = "Option::is_none")]
     string_value: Option<Text>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -94,7 +101,7 @@ pub struct ValueOutput {
 
 impl ValueOutput {
     /// The value of an attribute, and its type.
-    pub fn of(attribute: &MessageAttribute) -> ValueOutput {
+    fn of(attribute: &MessageAttribute) -> ValueOutput {
         let value = attribute.value.clone();
         let (string_value, binary_value) = match attribute.transport() {
             Transport::Text => (Some(Text(value)), None),
@@ -105,7 +112,9 @@ impl ValueOutput {
 }
 
 /// Checks the attributes of a message; they come out sorted by name.
-pub fn check(wire: Option<BTreeMap<String, ValueWire>>) -> Result<Vec<MessageAttribute>, ApiError> {
+pub fn check(
+    wire: Option<BTreeMap<String, MessageAttributeValue>>,
+) -> Result<Vec<MessageAttribute>, ApiError> {
     let wire = wire.unwrap_or_default();
     if wire.len() > ATTRIBUTES_MAX {
         return Err(invalid(format!(
@@ -113,7 +122,7 @@ pub fn check(wire: Option<BTreeMap<String, ValueWire>>) -> Result<Vec<MessageAtt
             wire.len()
         )));
     }
-    let check = |(name, value): (String, ValueWire)| {
+    let check = |(name, value): (String, MessageAttributeValue)| {
         check_name(&name)?;
         check_value("Message (user) attribute", name, value)
     };
@@ -123,7 +132,7 @@ pub fn check(wire: Option<BTreeMap<String, ValueWire>>) -> Result<Vec<MessageAtt
 /// Checks a message's system attributes and returns the X-Ray header, if any. [`trace_header`]
 /// checks the header's format.
 pub(crate) fn check_system(
-    wire: Option<BTreeMap<String, ValueWire>>,
+    wire: Option<BTreeMap<String, MessageAttributeValue>>,
 ) -> Result<Option<MessageAttribute>, ApiError> {
     let mut header = None;
     for (name, value) in wire.unwrap_or_default() {
@@ -198,7 +207,11 @@ impl Base {
 }
 
 /// `kind` is the attribute's description in error messages.
-fn check_value(kind: &str, name: String, wire: ValueWire) -> Result<MessageAttribute, ApiError> {
+fn check_value(
+    kind: &str,
+    name: String,
+    wire: MessageAttributeValue,
+) -> Result<MessageAttribute, ApiError> {
     let lists = wire.string_list_values.is_some_and(|list| !list.is_empty())
         || wire.binary_list_values.is_some_and(|list| !list.is_empty());
     if lists {

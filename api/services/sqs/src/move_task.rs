@@ -65,7 +65,7 @@ impl Serialize for TaskHandle {
 /// The state of a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "UPPERCASE")]
-pub enum Status {
+pub enum MoveTaskStatus {
     /// Messages are being moved.
     Running,
     /// The task is being cancelled.

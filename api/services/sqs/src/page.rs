@@ -65,15 +65,16 @@ impl Page {
     }
 
     /// Fills the page from names in ascending order, all after [`Page::after`]. Reads one extra
-    /// name to detect further pages. Returns the names and the next token.
-    pub(super) fn fill<'a>(
+    /// name to detect further pages. Returns the queues' URLs and the next token.
+    pub fn fill<'a>(
         &self,
         names: impl Iterator<Item = &'a str>,
-    ) -> (Vec<&'a str>, Option<String>) {
+        url: impl Fn(&str) -> String,
+    ) -> (Vec<String>, Option<String>) {
         let size = self.results_max.unwrap_or(RESULTS_MAX) as usize;
         let (page, others) = page::take(names, size);
         let more = self.results_max.is_some() && others;
         let token = page.last().filter(|_| more).map(|last| self.list.token(last));
-        (page, token)
+        (page.into_iter().map(url).collect(), token)
     }
 }

@@ -1,4 +1,4 @@
-//! Small checks that many operations' wire forms need.
+//! Small checks that many requests need.
 
 use api_wire::error::{self, ApiError};
 use api_wire::sigv4::Caller;
@@ -6,13 +6,6 @@ use api_wire::sigv4::Caller;
 use super::queue_url::QueueRef;
 
 pub(super) use api_wire::integer::{Integer, in_range};
-
-/// The wire form of operations that take a queue and nothing else.
-#[derive(Debug, serde::Deserialize)]
-pub struct OnlyQueue {
-    #[serde(rename = "QueueUrl")]
-    pub queue_url: Option<String>,
-}
 
 /// A member that must be there and not be empty.
 pub(super) fn required(value: Option<String>, member: &str) -> Result<String, ApiError> {

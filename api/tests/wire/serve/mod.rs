@@ -7,17 +7,15 @@ use api::protocol::{Body, Input, Operation as _, Recognised};
 use api::services::{self, Call, recognise};
 use api::sqs::attributes::{self, Map, QueueSettings};
 use api::sqs::batch::{BatchOutput, DoneEntry, Entry, Failed};
-use api::sqs::list_message_move_tasks::Task;
 use api::sqs::message::{PreparedMessage, SentBy};
 use api::sqs::message_attributes::MessageAttribute;
-use api::sqs::move_task::{Status, TaskHandle};
+use api::sqs::move_task::{MoveTaskStatus, TaskHandle};
 use api::sqs::queue_arn::QueueArn;
 use api::sqs::queue_url::{QueueRef, queue_url};
 use api::sqs::receipt::ReceiptHandle;
-use api::sqs::receive_message::Delivered;
 use api::sqs::sequence_number::SequenceNumber;
 use api::sqs::tags::{TAGS_MAX, Tags};
-use api::sqs::{self, Done, dead_letters, errors};
+use api::sqs::{self, DeliveredMessage, Done, MoveTaskEntry, OnQueue, dead_letters, errors};
 use api::sts::{self, GetCallerIdentityInput, GetCallerIdentityOutput};
 use api::types::{AccountId, MessageId};
 use bytes::Bytes;
@@ -130,53 +128,53 @@ impl Server {
             ListQueues => self.list_queues(),
             ListDeadLetterSourceQueues => self.list_dead_letter_source_queues(),
             DeleteQueue => {
-                let input: sqs::delete_queue::Input = self.decode()?;
+                decode!(self, input: OnQueue<sqs::DeleteQueueInput> => { queue: input.queue });
                 exists(&input.queue)?;
                 self.reply(&Done {})
             }
             PurgeQueue => {
-                let input: sqs::purge_queue::Input = self.decode()?;
+                decode!(self, input: OnQueue<sqs::PurgeQueueInput> => { queue: input.queue });
                 exists(&input.queue)?;
                 self.reply(&Done {})
             }
             GetQueueAttributes => self.get_queue_attributes(),
             SetQueueAttributes => {
-                let input: sqs::set_queue_attributes::Input = self.decode()?;
+                let input: sqs::SetQueueAttributes = self.decode()?;
                 let changes = input.changes.apply_to(&exists(&input.queue)?)?;
                 self.decoded.push(format!("changes {changes:?}"));
                 self.reply(&Done {})
             }
             TagQueue => self.tag_queue(),
             UntagQueue => {
-                let input: sqs::untag_queue::Input = self.decode()?;
+                let input: sqs::UntagQueue = self.decode()?;
                 exists(&input.queue)?;
                 self.reply(&Done {})
             }
             ListQueueTags => {
-                let input: sqs::list_queue_tags::Input = self.decode()?;
+                decode!(self, input: OnQueue<sqs::ListQueueTagsInput> => { queue: input.queue });
                 exists(&input.queue)?;
                 let tags = tags(&input.queue);
-                self.reply(&sqs::list_queue_tags::Output { tags })
+                self.reply(&sqs::ListQueueTagsOutput { tags })
             }
             AddPermission => {
-                let input: sqs::add_permission::Input = self.decode()?;
+                let input: sqs::AddQueuePermission = self.decode()?;
                 exists(&input.queue)?;
                 self.reply(&Done {})
             }
             RemovePermission => {
-                let input: sqs::remove_permission::Input = self.decode()?;
+                let input: sqs::RemoveQueuePermission = self.decode()?;
                 exists(&input.queue)?;
                 self.reply(&Done {})
             }
             StartMessageMoveTask => {
-                let input: sqs::start_message_move_task::Input = self.decode()?;
+                let input: sqs::StartMessageMoveTask = self.decode()?;
                 let task_handle = task_handle(input.source);
-                self.reply(&sqs::start_message_move_task::Output { task_handle })
+                self.reply(&sqs::StartMessageMoveTaskOutput { task_handle })
             }
             CancelMessageMoveTask => {
-                let input: sqs::cancel_message_move_task::Input = self.decode()?;
+                let input: sqs::CancelMessageMoveTask = self.decode()?;
                 known_task(&input.task)?;
-                self.reply(&sqs::cancel_message_move_task::Output {
+                self.reply(&sqs::CancelMessageMoveTaskOutput {
                     approximate_number_of_messages_moved: 5,
                 })
             }
@@ -185,23 +183,23 @@ impl Server {
             SendMessageBatch => self.send_message_batch(),
             ReceiveMessage => self.receive_message(),
             DeleteMessage => {
-                let input: sqs::delete_message::Input = self.decode()?;
+                let input: sqs::DeleteMessage = self.decode()?;
                 exists(&input.queue)?;
                 input.receipt?;
                 self.reply(&Done {})
             }
             DeleteMessageBatch => {
-                let input: sqs::delete_message_batch::Input = self.decode()?;
+                let input: sqs::DeleteMessageBatch = self.decode()?;
                 self.reply(&done(input.entries))
             }
             ChangeMessageVisibility => {
-                let input: sqs::change_message_visibility::Input = self.decode()?;
+                let input: sqs::ChangeMessageVisibility = self.decode()?;
                 exists(&input.queue)?;
                 input.change?;
                 self.reply(&Done {})
             }
             ChangeMessageVisibilityBatch => {
-                let input: sqs::change_message_visibility_batch::Input = self.decode()?;
+                let input: sqs::ChangeMessageVisibilityBatch = self.decode()?;
                 self.reply(&done(input.entries))
             }
         }
@@ -232,32 +230,33 @@ impl Server {
     }
 
     fn create_queue(&mut self) -> Answer {
-        let input: sqs::create_queue::Input = self.decode()?;
+        let input: sqs::CreateQueue = self.decode()?;
         let queue_url = self.url(&self.call.caller.account, input.name.as_str());
-        self.reply(&sqs::create_queue::Output { queue_url })
+        self.reply(&sqs::CreateQueueOutput { queue_url })
     }
 
     fn get_queue_url(&mut self) -> Answer {
-        let input: sqs::get_queue_url::Input = self.decode()?;
+        let input: sqs::GetQueueUrl = self.decode()?;
         let account = input.owner.unwrap_or_else(|| self.call.caller.account.clone());
         let queue = QueueRef { region: self.call.caller.region.clone(), account, name: input.name };
         exists(&queue)?;
-        self.reply(&sqs::get_queue_url::Output { queue_url: queue.url(&endpoint()) })
+        self.reply(&sqs::GetQueueUrlOutput { queue_url: queue.url(&endpoint()) })
     }
 
     fn list_queues(&mut self) -> Answer {
-        let input: sqs::list_queues::Input = self.decode()?;
+        let input: sqs::ListQueues = self.decode()?;
         let account = self.call.caller.account.clone();
         let names = ["orders", "orders-old", "orders.fifo", "parcels"];
         let page = input.page(&self.call.caller)?;
         let after = page.after().unwrap_or_default().to_owned();
         let names = names.into_iter().filter(|name| name.starts_with(&input.prefix));
         let names = names.filter(|name| *name > after.as_str());
-        self.reply(&sqs::list_queues::Output::new(&page, names, |name| self.url(&account, name)))
+        let (queue_urls, next_token) = page.fill(names, |name| self.url(&account, name));
+        self.reply(&sqs::ListQueuesOutput { queue_urls, next_token })
     }
 
     fn list_dead_letter_source_queues(&mut self) -> Answer {
-        let input: sqs::list_dead_letter_source_queues::Input = self.decode()?;
+        let input: sqs::ListDeadLetterSourceQueues = self.decode()?;
         exists(&input.queue)?;
         let page = input.page()?;
         let after = page.after().unwrap_or_default().to_owned();
@@ -267,16 +266,15 @@ impl Server {
         };
         let names = names.iter().copied().filter(|name| *name > after.as_str());
         let owner = &input.queue.account;
-        self.reply(&sqs::list_dead_letter_source_queues::Output::new(&page, names, |name| {
-            self.url(owner, name)
-        }))
+        let (queue_urls, next_token) = page.fill(names, |name| self.url(owner, name));
+        self.reply(&sqs::ListDeadLetterSourceQueuesOutput { queue_urls, next_token })
     }
 
     fn list_message_move_tasks(&mut self) -> Answer {
-        let input: sqs::list_message_move_tasks::Input = self.decode()?;
-        let running = Task {
+        let input: sqs::ListMessageMoveTasks = self.decode()?;
+        let running = MoveTaskEntry {
             task_handle: Some(task_handle(input.source.clone())),
-            status: Status::Running,
+            status: MoveTaskStatus::Running,
             source_arn: input.source.clone(),
             destination_arn: None,
             max_number_of_messages_per_second: None,
@@ -285,9 +283,9 @@ impl Server {
             failure_reason: None,
             started_timestamp: 1_700_000_000_999,
         };
-        let failed = Task {
+        let failed = MoveTaskEntry {
             task_handle: None,
-            status: Status::Failed,
+            status: MoveTaskStatus::Failed,
             source_arn: input.source.clone(),
             destination_arn: Some(input.source.clone()),
             max_number_of_messages_per_second: Some(50),
@@ -299,11 +297,11 @@ impl Server {
         let tasks = [running, failed].into_iter();
         let known = input.source.0.name.as_str() == "dead";
         let results = tasks.take(input.results_max as usize).filter(|_| known);
-        self.reply(&sqs::list_message_move_tasks::Output { results: results.collect() })
+        self.reply(&sqs::ListMessageMoveTasksOutput { results: results.collect() })
     }
 
     fn tag_queue(&mut self) -> Answer {
-        let input: sqs::tag_queue::Input = self.decode()?;
+        let input: sqs::TagQueue = self.decode()?;
         exists(&input.queue)?;
         let mut tags = tags(&input.queue);
         tags.extend(input.tags);
@@ -314,8 +312,8 @@ impl Server {
     }
 
     fn get_queue_attributes(&mut self) -> Answer {
-        let input: sqs::get_queue_attributes::Input = self.decode()?;
-        let state = sqs::get_queue_attributes::QueueState {
+        let input: sqs::GetQueueAttributes = self.decode()?;
+        let state = sqs::QueueState {
             attributes: exists(&input.queue)?,
             arn: input.queue.arn().to_string(),
             visible: 3,
@@ -328,23 +326,23 @@ impl Server {
     }
 
     fn send_message(&mut self) -> Answer {
-        let input: sqs::send_message::Input = self.decode()?;
+        let input: sqs::SendMessage = self.decode()?;
         let sequence = sequence(&input.queue);
         let message = input.message.traced(self.call.trace.as_deref());
         let message =
             message.prepare(&QueueSettings::of(&exists(&input.queue)?), SentBy::Single)?;
         self.prepared(&message);
-        self.reply(&sqs::send_message::Output::new(message.digests, MESSAGE_ID, sequence))
+        self.reply(&sqs::SendMessageOutput::new(message.digests, MESSAGE_ID, sequence))
     }
 
     fn send_message_batch(&mut self) -> Answer {
-        let input: sqs::send_message_batch::Input = self.decode()?;
+        let input: sqs::SendMessageBatch = self.decode()?;
         let (queue, trace) = (input.queue.clone(), self.call.trace.clone());
         let settings = QueueSettings::of(&exists(&queue)?);
-        let mut output = sqs::send_message_batch::Output::default();
+        let mut output = BatchOutput::default();
         for Entry { id, content } in input.prepare(&settings, trace.as_deref())? {
             match content.inspect(|message| self.prepared(message)) {
-                Ok(message) => output.successful.push(sqs::send_message_batch::Sent::new(
+                Ok(message) => output.successful.push(sqs::SendMessageBatchResultEntry::new(
                     id,
                     message.digests,
                     MESSAGE_ID,
@@ -364,14 +362,14 @@ impl Server {
     }
 
     fn receive_message(&mut self) -> Answer {
-        let input: sqs::receive_message::Input = self.decode()?;
+        let input: sqs::ReceiveMessage = self.decode()?;
         exists(&input.queue)?;
         let messages = if input.queue.name.as_str().starts_with("empty") {
             Vec::new()
         } else {
             vec![delivered(&input.queue)]
         };
-        self.reply(&sqs::receive_message::Output::new(messages, &input.selection))
+        self.reply(&sqs::ReceiveMessageOutput::new(messages, &input.selection))
     }
 }
 
@@ -443,14 +441,14 @@ fn sequence(queue: &QueueRef) -> Option<SequenceNumber> {
     queue.name.is_fifo().then_some(SequenceNumber(41))
 }
 
-fn delivered(queue: &QueueRef) -> Delivered {
+fn delivered(queue: &QueueRef) -> DeliveredMessage {
     let attribute = |name: &str, data_type: &str, value: &'static [u8]| MessageAttribute {
         name: name.to_owned(),
         data_type: data_type.to_owned(),
         value: Bytes::from_static(value),
     };
     let fifo = queue.name.is_fifo();
-    Delivered {
+    DeliveredMessage {
         receipt: ReceiptHandle { group: 7, sequence: 41, delivery: 2 },
         message_id: MESSAGE_ID,
         body: Bytes::from_static("<one> & \"two\"\r\n\té".as_bytes()),

@@ -4,23 +4,23 @@
 
 use std::sync::Arc;
 
-use api_sqs::receive_message::{Delivered, Output, Selection};
+use api_sqs::{DeliveredMessage, ReceiveMessageOutput, Selection};
 use parking_lot::Mutex;
 
 /// An extension of an internal `ReceiveMessage`. The call's own reply then has no messages.
 #[derive(Clone, Default)]
 pub struct Handover(Arc<Mutex<Option<Received>>>);
 
-type Received = (Vec<Delivered>, Selection);
+type Received = (Vec<DeliveredMessage>, Selection);
 
 impl Handover {
-    pub(crate) fn put(&self, messages: Vec<Delivered>, selection: Selection) {
+    pub(crate) fn put(&self, messages: Vec<DeliveredMessage>, selection: Selection) {
         *self.0.lock() = Some((messages, selection));
     }
 
     /// The size of the messages' bodies and attribute values.
     pub fn bytes(&self) -> usize {
-        let size = |message: &Delivered| {
+        let size = |message: &DeliveredMessage| {
             let values = message.attributes.iter().map(|attribute| attribute.value.len());
             message.body.len() + values.sum::<usize>()
         };
@@ -28,8 +28,8 @@ impl Handover {
     }
 
     /// The reply that a client would get. This computes the messages' digests.
-    pub fn take(&self) -> Option<Output> {
+    pub fn take(&self) -> Option<ReceiveMessageOutput> {
         let (messages, selection) = self.0.lock().take()?;
-        Some(Output::new(messages, &selection))
+        Some(ReceiveMessageOutput::new(messages, &selection))
     }
 }

@@ -20,33 +20,29 @@ const GET_ATTRIBUTES: &str = "sqs:getqueueattributes";
 
 node_core::permissions! { Sqs, |context, input|
     // Batches have no actions of their own.
-    send_message::Input, send_message_batch::Input => shared(context, SEND, input.queue.arn());
-    receive_message::Input => shared(context, RECEIVE, input.queue.arn());
-    delete_message::Input, delete_message_batch::Input
-        => shared(context, DELETE, input.queue.arn());
-    change_message_visibility::Input, change_message_visibility_batch::Input
+    SendMessage, SendMessageBatch => shared(context, SEND, input.queue.arn());
+    ReceiveMessage => shared(context, RECEIVE, input.queue.arn());
+    DeleteMessage, DeleteMessageBatch => shared(context, DELETE, input.queue.arn());
+    ChangeMessageVisibility, ChangeMessageVisibilityBatch
         => shared(context, "sqs:changemessagevisibility", input.queue.arn());
-    get_queue_attributes::Input, list_dead_letter_source_queues::Input
+    GetQueueAttributes, ListDeadLetterSourceQueues
         => shared(context, &action(context), input.queue.arn());
-    get_queue_url::Input => queue_url(context, input);
-    // Also the input of `PurgeQueue` and `ListQueueTags`.
-    delete_queue::Input => match context.call.operation.0.name {
-        "PurgeQueue" => shared(context, &action(context), input.queue.arn()),
-        _ => owner_only(context, input, &Keys::default()),
-    };
-    set_queue_attributes::Input => match context.is_root_of(input) {
+    GetQueueUrl => queue_url(context, input);
+    OnQueue<PurgeQueueInput> => shared(context, &action(context), input.queue.arn());
+    OnQueue<DeleteQueueInput>, OnQueue<ListQueueTagsInput>
+        => owner_only(context, input, &Keys::default());
+    SetQueueAttributes => match context.is_root_of(input) {
         true => Ok(()),
         false => owner_only(context, input, &Keys::default()),
     };
-    add_permission::Input, remove_permission::Input, list_queues::Input
+    AddQueuePermission, RemoveQueuePermission, ListQueues
         => owner_only(context, input, &Keys::default());
-    create_queue::Input => create(context, input);
-    tag_queue::Input => owner_only(context, input, &request_tags(&input.tags));
-    untag_queue::Input => owner_only(context, input, &tag_keys(&input.keys));
-    start_message_move_task::Input => start_move(context, input);
-    cancel_message_move_task::Input
-        => move_task(context, input, &[RECEIVE, DELETE, GET_ATTRIBUTES]);
-    list_message_move_tasks::Input => move_task(context, input, &[GET_ATTRIBUTES]);
+    CreateQueue => create(context, input);
+    TagQueue => owner_only(context, input, &request_tags(&input.tags));
+    UntagQueue => owner_only(context, input, &tag_keys(&input.keys));
+    StartMessageMoveTask => start_move(context, input);
+    CancelMessageMoveTask => move_task(context, input, &[RECEIVE, DELETE, GET_ATTRIBUTES]);
+    ListMessageMoveTasks => move_task(context, input, &[GET_ATTRIBUTES]);
 }
 
 fn action(request: &Request<'_>) -> String {
@@ -83,7 +79,7 @@ fn owner_only(request: &Request<'_>, input: &impl Input, keys: &Keys) -> Checked
     }
 }
 
-fn create(request: &Request<'_>, input: &create_queue::Input) -> Checked {
+fn create(request: &Request<'_>, input: &CreateQueue) -> Checked {
     let keys = request_tags(&input.tags);
     owner_only(request, input, &keys)?;
     match input.tags.is_empty() {
@@ -93,7 +89,7 @@ fn create(request: &Request<'_>, input: &create_queue::Input) -> Checked {
 }
 
 /// A caller without permission does not learn that the queue exists.
-fn queue_url(request: &Request<'_>, input: &get_queue_url::Input) -> Checked {
+fn queue_url(request: &Request<'_>, input: &GetQueueUrl) -> Checked {
     let mut queue = QueueRef::of(&request.call.caller, input.name.clone());
     queue.account = input.owner.clone().unwrap_or(queue.account);
     shared(request, &action(request), queue.arn()).map_err(|_| errors::queue_is_hidden())
@@ -105,7 +101,7 @@ fn move_task(request: &Request<'_>, input: &impl Input, on_source: &[&str]) -> C
     on_source.iter().try_for_each(|action| request.authorize_input(action, input, &keys))
 }
 
-fn start_move(request: &Request<'_>, input: &start_message_move_task::Input) -> Checked {
+fn start_move(request: &Request<'_>, input: &StartMessageMoveTask) -> Checked {
     move_task(request, input, &[RECEIVE, DELETE, GET_ATTRIBUTES])?;
     if let Some(destination) = &input.destination {
         return shared(request, SEND, destination.0.arn());

@@ -4,157 +4,122 @@ use std::collections::BTreeMap;
 
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, missing_parameter};
-use api_wire::protocol;
 use api_wire::sigv4::Caller;
-use serde::{Deserialize, Serialize};
+use api_wire::validation::FromRequest;
 
 use crate::attributes::{self, Changes, is_settable};
+use crate::generated::{
+    GetQueueAttributesInput, GetQueueAttributesOutput, SetQueueAttributesInput,
+};
 use crate::queue_url::QueueRef;
 use crate::{errors, wire};
 
-/// `GetQueueAttributes`.
-pub mod get_queue_attributes {
-    use super::*;
+/// The queue and the attributes to return.
+#[derive(Debug)]
+pub struct GetQueueAttributes {
+    pub queue: QueueRef,
+    /// Names of attributes, or `All`.
+    names: Vec<String>,
+}
 
-    /// The queue and the attributes to return.
-    #[derive(Debug)]
-    pub struct Input {
-        pub queue: QueueRef,
-        /// Names of attributes, or `All`.
-        names: Vec<String>,
-    }
+impl FromRequest for GetQueueAttributes {
+    type Request = GetQueueAttributesInput;
 
-    #[derive(Debug, Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Wire {
-        queue_url: Option<String>,
-        attribute_names: Option<Vec<String>>,
-    }
-
-    impl protocol::Input for Input {
-        type Wire = Wire;
-
-        fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
-            let queue = wire::queue(wire.queue_url, caller)?;
-            let names = wire.attribute_names.unwrap_or_default();
-            let known = |name: &str| {
-                name == "All" || is_settable(name) || READ_ONLY.iter().any(|row| row.0 == name)
-            };
-            match names.iter().find(|name| !known(name)) {
-                Some(name) => Err(errors::unknown_attribute(name)),
-                None => Ok(Input { queue, names }),
-            }
-        }
-
-        fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
-            Some(self.queue.arn())
+    fn parse(request: Self::Request, caller: &Caller) -> Result<Self, ApiError> {
+        let queue = wire::queue(request.queue_url, caller)?;
+        let names = request.attribute_names.unwrap_or_default();
+        let known = |name: &str| {
+            name == "All" || is_settable(name) || READ_ONLY.iter().any(|row| row.0 == name)
+        };
+        match names.iter().find(|name| !known(name)) {
+            Some(name) => Err(errors::unknown_attribute(name)),
+            None => Ok(Self { queue, names }),
         }
     }
 
-    /// A queue as the node sees it.
-    #[derive(Clone, Debug)]
-    pub struct QueueState {
-        /// Every settable attribute, in canonical form.
-        pub attributes: BTreeMap<String, String>,
-        /// The queue's ARN.
-        pub arn: String,
-        /// Messages that may be received now.
-        pub visible: u64,
-        /// Messages in flight.
-        pub not_visible: u64,
-        /// Messages whose delay has not ended.
-        pub delayed: u64,
-        /// The creation time.
-        pub created_ms: u64,
-        /// The time of the last attribute change.
-        pub modified_ms: u64,
-    }
-
-    type ReadOnly = (&'static str, fn(&QueueState) -> String);
-
-    /// The attributes that cannot be set, and where they come from. Timestamps are in seconds.
-    static READ_ONLY: [ReadOnly; 6] = [
-        ("ApproximateNumberOfMessages", |queue| queue.visible.to_string()),
-        ("ApproximateNumberOfMessagesDelayed", |queue| queue.delayed.to_string()),
-        ("ApproximateNumberOfMessagesNotVisible", |queue| queue.not_visible.to_string()),
-        ("CreatedTimestamp", |queue| (queue.created_ms / 1000).to_string()),
-        ("LastModifiedTimestamp", |queue| (queue.modified_ms / 1000).to_string()),
-        ("QueueArn", |queue| queue.arn.clone()),
-    ];
-
-    impl Input {
-        /// Whether message counts are requested. They require a call to every partition.
-        pub fn wants_counts(&self) -> bool {
-            self.names.iter().any(|name| name == "All" || name.starts_with("ApproximateNumber"))
-        }
-
-        fn wants(&self, name: &str) -> bool {
-            self.names.iter().any(|wanted| wanted == name || wanted == "All")
-        }
-
-        /// The requested attributes of the queue.
-        pub fn output(&self, queue: &QueueState) -> Output {
-            let settable = attributes::shown(&queue.attributes)
-                .map(|(name, value)| (name.clone(), value.clone()));
-            let read_only =
-                READ_ONLY.iter().map(|(name, value)| ((*name).to_owned(), value(queue)));
-            Output {
-                attributes: settable
-                    .chain(read_only)
-                    .filter(|(name, _)| self.wants(name))
-                    .collect(),
-            }
-        }
-    }
-
-    /// The attributes; no map at all if there are none.
-    #[derive(Debug, Serialize)]
-    pub struct Output {
-        #[serde(rename = "Attributes", skip_serializing_if = "BTreeMap::is_empty")]
-        attributes: BTreeMap<String, String>,
+    fn arn<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+        Some(self.queue.arn())
     }
 }
 
-/// `SetQueueAttributes`.
-pub mod set_queue_attributes {
-    use super::*;
+/// A queue as the node sees it.
+#[derive(Clone, Debug)]
+pub struct QueueState {
+    /// Every settable attribute, in canonical form.
+    pub attributes: BTreeMap<String, String>,
+    /// The queue's ARN.
+    pub arn: String,
+    /// Messages that may be received now.
+    pub visible: u64,
+    /// Messages in flight.
+    pub not_visible: u64,
+    /// Messages whose delay has not ended.
+    pub delayed: u64,
+    /// The creation time.
+    pub created_ms: u64,
+    /// The time of the last attribute change.
+    pub modified_ms: u64,
+}
 
-    /// The queue and its attribute changes.
-    #[derive(Debug)]
-    pub struct Input {
-        pub queue: QueueRef,
-        /// The attributes, yet to be [applied](Changes::apply_to) to the queue's present ones.
-        pub changes: Changes,
-        /// The new redrive policy as the caller wrote it, which rejections quote.
-        pub redrive_policy: Option<String>,
+type ReadOnly = (&'static str, fn(&QueueState) -> String);
+
+/// The attributes that cannot be set, and where they come from. Timestamps are in seconds.
+static READ_ONLY: [ReadOnly; 6] = [
+    ("ApproximateNumberOfMessages", |queue| queue.visible.to_string()),
+    ("ApproximateNumberOfMessagesDelayed", |queue| queue.delayed.to_string()),
+    ("ApproximateNumberOfMessagesNotVisible", |queue| queue.not_visible.to_string()),
+    ("CreatedTimestamp", |queue| (queue.created_ms / 1000).to_string()),
+    ("LastModifiedTimestamp", |queue| (queue.modified_ms / 1000).to_string()),
+    ("QueueArn", |queue| queue.arn.clone()),
+];
+
+impl GetQueueAttributes {
+    /// Whether message counts are requested. They require a call to every partition.
+    pub fn wants_counts(&self) -> bool {
+        self.names.iter().any(|name| name == "All" || name.starts_with("ApproximateNumber"))
     }
 
-    #[derive(Debug, Deserialize)]
-    #[serde(rename_all = "PascalCase")]
-    pub struct Wire {
-        queue_url: Option<String>,
-        attributes: Option<BTreeMap<String, String>>,
+    fn wants(&self, name: &str) -> bool {
+        self.names.iter().any(|wanted| wanted == name || wanted == "All")
     }
 
-    impl protocol::Input for Input {
-        type Wire = Wire;
-
-        fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
-            let queue = wire::queue(wire.queue_url, caller)?;
-            let given = wire.attributes.filter(|given| !given.is_empty());
-            let mut given = given.ok_or_else(|| missing_parameter("Attribute.Name"))?;
-            attributes::expand_principals(&mut given, &queue.region);
-            let redrive_policy = given.get(attributes::REDRIVE_POLICY).cloned();
-            let in_region = attributes::check_region(&given, &queue.region);
-            let changes = attributes::changes(given, queue.name.is_fifo())?;
-            in_region?;
-            Ok(Input { queue, changes, redrive_policy })
+    /// The requested attributes of the queue.
+    pub fn output(&self, queue: &QueueState) -> GetQueueAttributesOutput {
+        let settable =
+            attributes::shown(&queue.attributes).map(|(name, value)| (name.clone(), value.clone()));
+        let read_only = READ_ONLY.iter().map(|(name, value)| ((*name).to_owned(), value(queue)));
+        GetQueueAttributesOutput {
+            attributes: settable.chain(read_only).filter(|(name, _)| self.wants(name)).collect(),
         }
+    }
+}
 
-        fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
-            Some(self.queue.arn())
-        }
+/// The queue and its attribute changes.
+#[derive(Debug)]
+pub struct SetQueueAttributes {
+    pub queue: QueueRef,
+    /// The attributes, yet to be [applied](Changes::apply_to) to the queue's present ones.
+    pub changes: Changes,
+    /// The new redrive policy as the caller wrote it, which rejections quote.
+    pub redrive_policy: Option<String>,
+}
+
+impl FromRequest for SetQueueAttributes {
+    type Request = SetQueueAttributesInput;
+
+    fn parse(request: Self::Request, caller: &Caller) -> Result<Self, ApiError> {
+        let queue = wire::queue(request.queue_url, caller)?;
+        let given = request.attributes.filter(|given| !given.is_empty());
+        let mut given = given.ok_or_else(|| missing_parameter("Attribute.Name"))?;
+        attributes::expand_principals(&mut given, &queue.region);
+        let redrive_policy = given.get(attributes::REDRIVE_POLICY).cloned();
+        let in_region = attributes::check_region(&given, &queue.region);
+        let changes = attributes::changes(given, queue.name.is_fifo())?;
+        in_region?;
+        Ok(Self { queue, changes, redrive_policy })
     }
 
-    pub type Output = crate::Done;
+    fn arn<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+        Some(self.queue.arn())
+    }
 }

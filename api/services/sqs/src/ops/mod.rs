@@ -1,12 +1,12 @@
-//! One module per operation, grouped into files by subject. Each has an `Input` and an `Output`.
-//! `Wire` is the request before it is checked.
+//! The inputs that handlers take, in a file for each subject. Each is parsed from its generated
+//! request, and has passed all checks that do not need the queue.
 
 mod attributes;
 mod delete;
 mod move_tasks;
 mod permissions;
 mod queues;
-pub mod receive_message;
+mod receive;
 mod send;
 mod tags;
 mod visibility;
@@ -16,6 +16,7 @@ pub use delete::*;
 pub use move_tasks::*;
 pub use permissions::*;
 pub use queues::*;
+pub use receive::*;
 pub use send::*;
 pub use tags::*;
 pub use visibility::*;

@@ -2,9 +2,8 @@
 
 use std::time::Duration;
 
-use api_sqs::get_queue_attributes::{self, QueueState};
 use api_sqs::queue_url::QueueRef;
-use api_sqs::{Done, set_queue_attributes};
+use api_sqs::{Done, GetQueueAttributes, GetQueueAttributesOutput, QueueState, SetQueueAttributes};
 use api_wire::error;
 use futures::future::join_all;
 use node_core::routing::catalog::Partition;
@@ -21,8 +20,8 @@ const TELLING_MAX: Duration = Duration::from_secs(1);
 /// Message counts come from the partition leaders.
 pub(super) async fn get_queue_attributes(
     context: &Context<'_>,
-    input: get_queue_attributes::Input,
-) -> Result<get_queue_attributes::Output> {
+    input: GetQueueAttributes,
+) -> Result<GetQueueAttributesOutput> {
     let queue = current_queue(context, &input.queue).await?;
     let mut counts = CountsReply::default();
     if input.wants_counts() {
@@ -50,7 +49,7 @@ pub(super) async fn get_queue_attributes(
 /// command therefore carries the version that was validated, and the catalog rejects a stale one.
 pub(super) async fn set_queue_attributes(
     context: &Context<'_>,
-    input: set_queue_attributes::Input,
+    input: SetQueueAttributes,
 ) -> Result<Done> {
     let plan = || async {
         let queue = find_queue(context, &input.queue).await?;

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use api_sqs::{errors, receive_message};
+use api_sqs::{ReceiveMessage, errors};
 use futures::future::join_all;
 use node_core::sealing::KeyErrors;
 use raft::command::queue::{QueueOp, SendEntry, UndoReceive, VisibilityEntry};
@@ -45,7 +45,7 @@ pub(super) async fn seal(
 pub(super) async fn open(
     context: &Context<'_>,
     queue: &QueueView,
-    input: &receive_message::Input,
+    input: &ReceiveMessage,
     deliveries: Deliveries,
 ) -> Result<Deliveries> {
     let sealer = &context.backend.sealer;
@@ -76,7 +76,7 @@ pub(super) async fn open(
 async fn undo(
     context: &Context<'_>,
     queue: &QueueView,
-    input: &receive_message::Input,
+    input: &ReceiveMessage,
     withheld: Deliveries,
 ) {
     let asked_ms = input.visibility_timeout_seconds.map(|seconds| u64::from(seconds) * 1000);

@@ -1,4 +1,4 @@
-//! The table of operation handlers, and their shared helpers.
+//! The handlers of the operations, and their shared helpers.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -32,35 +32,26 @@ mod rejections;
 mod send;
 mod tags;
 
+// `with_handlers!` finds each handler by the name of its operation.
+use attributes::{get_queue_attributes, set_queue_attributes};
+use move_tasks::{cancel_message_move_task, list_message_move_tasks, start_message_move_task};
+use permissions::{add_permission, remove_permission};
+use queues::{
+    create_queue, delete_queue, get_queue_url, list_dead_letter_source_queues, list_queues,
+    purge_queue,
+};
+use receipts::{
+    change_message_visibility, change_message_visibility_batch, delete_message,
+    delete_message_batch,
+};
+use receive::receive_message;
+use send::{send_message, send_message_batch};
+use tags::{list_queue_tags, tag_queue, untag_queue};
+
 type Context<'a> = node_core::service::Context<'a, Sqs>;
 type Result<T> = std::result::Result<T, ApiError>;
 
-node_core::handlers! {
-    Sqs serves api_sqs;
-    AddPermission => permissions::add_permission,
-    CancelMessageMoveTask => move_tasks::cancel_message_move_task,
-    ChangeMessageVisibility => receipts::change_message_visibility,
-    ChangeMessageVisibilityBatch => receipts::change_message_visibility_batch,
-    CreateQueue => queues::create_queue,
-    DeleteMessage => receipts::delete_message,
-    DeleteMessageBatch => receipts::delete_message_batch,
-    DeleteQueue => queues::delete_queue,
-    GetQueueAttributes => attributes::get_queue_attributes,
-    GetQueueUrl => queues::get_queue_url,
-    ListDeadLetterSourceQueues => queues::list_dead_letter_source_queues,
-    ListMessageMoveTasks => move_tasks::list_message_move_tasks,
-    ListQueueTags => tags::list_queue_tags,
-    ListQueues => queues::list_queues,
-    PurgeQueue => queues::purge_queue,
-    ReceiveMessage => receive::receive_message,
-    RemovePermission => permissions::remove_permission,
-    SendMessage => send::send_message,
-    SendMessageBatch => send::send_message_batch,
-    SetQueueAttributes => attributes::set_queue_attributes,
-    StartMessageMoveTask => move_tasks::start_message_move_task,
-    TagQueue => tags::tag_queue,
-    UntagQueue => tags::untag_queue,
-}
+api_sqs::with_handlers!(node_core::handlers! { Sqs serves api_sqs; });
 
 /// Looks up a queue. Fails if it does not exist.
 async fn find_queue(context: &Context<'_>, queue: &QueueRef) -> Result<Arc<QueueView>> {

@@ -1,10 +1,12 @@
 //! Starts, cancels and lists message move tasks. `workers/move_tasks` runs them.
 
 use api_sqs::errors::{self, QUEUE_DOES_NOT_EXIST};
-use api_sqs::list_message_move_tasks::{self, Task};
-use api_sqs::move_task::{Status, TASKS_MAX, TaskHandle};
+use api_sqs::move_task::{MoveTaskStatus, TASKS_MAX, TaskHandle};
 use api_sqs::queue_arn::QueueArn;
-use api_sqs::{cancel_message_move_task, start_message_move_task};
+use api_sqs::{
+    CancelMessageMoveTask, CancelMessageMoveTaskOutput, ListMessageMoveTasks,
+    ListMessageMoveTasksOutput, MoveTaskEntry, StartMessageMoveTask, StartMessageMoveTaskOutput,
+};
 use api_wire::error::ApiError;
 use api_wire::types::MessageId;
 use bytes::Bytes;
@@ -16,8 +18,8 @@ use crate::view::key_of;
 
 pub(super) async fn start_message_move_task(
     context: &Context<'_>,
-    input: start_message_move_task::Input,
-) -> Result<start_message_move_task::Output> {
+    input: StartMessageMoveTask,
+) -> Result<StartMessageMoveTaskOutput> {
     // The request id is a random UUID, so it can serve as the task id.
     let id = MessageId::parse(context.request_id)
         .ok_or_else(|| unexpected_reply(&context.request_id))?;
@@ -31,25 +33,25 @@ pub(super) async fn start_message_move_task(
     let task = perform(context, CatalogOp::StartMoveTask(command)).await?;
     let MessageId(id) = message_id(&task.id)?;
     let source = input.source;
-    Ok(start_message_move_task::Output { task_handle: TaskHandle { id, source } })
+    Ok(StartMessageMoveTaskOutput { task_handle: TaskHandle { id, source } })
 }
 
 pub(super) async fn cancel_message_move_task(
     context: &Context<'_>,
-    input: cancel_message_move_task::Input,
-) -> Result<cancel_message_move_task::Output> {
+    input: CancelMessageMoveTask,
+) -> Result<CancelMessageMoveTaskOutput> {
     let command = CancelMoveTask {
         id: Bytes::copy_from_slice(&input.task.id),
         source: Some(key_of(&input.task.source.0)),
     };
     let task = perform(context, CatalogOp::CancelMoveTask(command)).await?;
-    Ok(cancel_message_move_task::Output { approximate_number_of_messages_moved: task.moved() })
+    Ok(CancelMessageMoveTaskOutput { approximate_number_of_messages_moved: task.moved() })
 }
 
 pub(super) async fn list_message_move_tasks(
     context: &Context<'_>,
-    input: list_message_move_tasks::Input,
-) -> Result<list_message_move_tasks::Output> {
+    input: ListMessageMoveTasks,
+) -> Result<ListMessageMoveTasksOutput> {
     context.catch_up().await?;
     let source = key_of(&input.source.0);
     let tasks: Option<Vec<MoveTask>> = context.backend.catalog.read(|catalog| {
@@ -59,22 +61,22 @@ pub(super) async fn list_message_move_tasks(
     });
     let tasks = tasks.ok_or_else(|| errors::resource_not_found("SourceArn"))?;
     let results = tasks.iter().map(|task| shown(task, &input));
-    Ok(list_message_move_tasks::Output { results: results.collect::<Result<_>>()? })
+    Ok(ListMessageMoveTasksOutput { results: results.collect::<Result<_>>()? })
 }
 
-fn shown(task: &MoveTask, input: &list_message_move_tasks::Input) -> Result<Task> {
+fn shown(task: &MoveTask, input: &ListMessageMoveTasks) -> Result<MoveTaskEntry> {
     let MessageId(id) = message_id(&task.id)?;
     let source = input.source.clone();
     let status = match task.status() {
-        MoveStatus::Running => Status::Running,
-        MoveStatus::Cancelling => Status::Cancelling,
-        MoveStatus::Completed => Status::Completed,
-        MoveStatus::Cancelled => Status::Cancelled,
-        MoveStatus::Failed => Status::Failed,
+        MoveStatus::Running => MoveTaskStatus::Running,
+        MoveStatus::Cancelling => MoveTaskStatus::Cancelling,
+        MoveStatus::Completed => MoveTaskStatus::Completed,
+        MoveStatus::Cancelled => MoveTaskStatus::Cancelled,
+        MoveStatus::Failed => MoveTaskStatus::Failed,
         MoveStatus::Unspecified => return Err(unexpected_reply(task)),
     };
-    Ok(Task {
-        task_handle: (status == Status::Running).then_some(TaskHandle { id, source }),
+    Ok(MoveTaskEntry {
+        task_handle: (status == MoveTaskStatus::Running).then_some(TaskHandle { id, source }),
         status,
         source_arn: input.source.clone(),
         destination_arn: task.destination.as_ref().map(arn).transpose()?,

@@ -1,7 +1,7 @@
 //! Adds statements to a queue's policy, and removes them.
 
 use api_sqs::attributes::{POLICY_BYTES_MAX, STATEMENTS_MAX};
-use api_sqs::{Done, add_permission, remove_permission};
+use api_sqs::{AddQueuePermission, Done, RemoveQueuePermission};
 use raft::command::catalog::{AddPermission, CatalogOp, RemovePermission};
 
 use super::{Context, Result, ask_catalog};
@@ -9,7 +9,7 @@ use crate::view::key_of;
 
 pub(super) async fn add_permission(
     context: &Context<'_>,
-    input: add_permission::Input,
+    input: AddQueuePermission,
 ) -> Result<Done> {
     let command = AddPermission {
         key: Some(key_of(&input.queue)),
@@ -25,7 +25,7 @@ pub(super) async fn add_permission(
 
 pub(super) async fn remove_permission(
     context: &Context<'_>,
-    input: remove_permission::Input,
+    input: RemoveQueuePermission,
 ) -> Result<Done> {
     let command = RemovePermission { key: Some(key_of(&input.queue)), label: input.label };
     ask_catalog(context, CatalogOp::RemovePermission(command)).await?;

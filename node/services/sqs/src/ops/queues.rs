@@ -3,8 +3,9 @@
 use api_sqs::attributes::QueueSettings;
 use api_sqs::queue_url::{QueueRef, queue_url};
 use api_sqs::{
-    Done, create_queue, delete_queue, errors, get_queue_url, list_dead_letter_source_queues,
-    list_queues, purge_queue,
+    CreateQueue, CreateQueueOutput, DeleteQueueInput, Done, GetQueueUrl, GetQueueUrlOutput,
+    ListDeadLetterSourceQueues, ListDeadLetterSourceQueuesOutput, ListQueues, ListQueuesOutput,
+    OnQueue, PurgeQueueInput, errors,
 };
 use api_wire::endpoint::Endpoint;
 use api_wire::types::{AccountId, Region};
@@ -24,8 +25,8 @@ const TERRAFORM: &str = "terraform-provider-aws/";
 
 pub(super) async fn create_queue(
     context: &Context<'_>,
-    input: create_queue::Input,
-) -> Result<create_queue::Output> {
+    input: CreateQueue,
+) -> Result<CreateQueueOutput> {
     let urls = Urls::new(context, &context.call.caller.region)?;
     let queue = QueueRef::of(&context.call.caller, input.name);
     let partitions = partitions(context, &QueueSettings::of(&input.attributes.complete));
@@ -51,7 +52,7 @@ pub(super) async fn create_queue(
             Err(errors::queue_has_other_tags())
         }
         CatalogAnswer::Resource(_) => {
-            Ok(create_queue::Output { queue_url: urls.of(&queue.account, queue.name.as_str()) })
+            Ok(CreateQueueOutput { queue_url: urls.of(&queue.account, queue.name.as_str()) })
         }
         other => Err(unexpected_reply(&other)),
     }
@@ -78,14 +79,17 @@ fn partitions(context: &Context<'_>, settings: &QueueSettings) -> u32 {
 
 pub(super) async fn delete_queue(
     context: &Context<'_>,
-    input: delete_queue::Input,
+    input: OnQueue<DeleteQueueInput>,
 ) -> Result<Done> {
     let key = key_of(&input.queue);
     ask_catalog(context, CatalogOp::DeleteResource(key)).await?;
     Ok(Done {})
 }
 
-pub(super) async fn purge_queue(context: &Context<'_>, input: purge_queue::Input) -> Result<Done> {
+pub(super) async fn purge_queue(
+    context: &Context<'_>,
+    input: OnQueue<PurgeQueueInput>,
+) -> Result<Done> {
     let queue = current_queue(context, &input.queue).await?;
     // The first partition decides whether the purge is allowed. A retry gets the same decision and
     // continues with the other partitions.
@@ -118,20 +122,20 @@ async fn purge_partition(
 
 pub(super) async fn get_queue_url(
     context: &Context<'_>,
-    input: get_queue_url::Input,
-) -> Result<get_queue_url::Output> {
+    input: GetQueueUrl,
+) -> Result<GetQueueUrlOutput> {
     let mut queue = QueueRef::of(&context.call.caller, input.name);
     queue.account = input.owner.unwrap_or(queue.account);
     current_queue(context, &queue).await?;
-    Ok(get_queue_url::Output {
+    Ok(GetQueueUrlOutput {
         queue_url: Urls::new(context, &queue.region)?.of(&queue.account, queue.name.as_str()),
     })
 }
 
 pub(super) async fn list_queues(
     context: &Context<'_>,
-    input: list_queues::Input,
-) -> Result<list_queues::Output> {
+    input: ListQueues,
+) -> Result<ListQueuesOutput> {
     let caller = &context.call.caller;
     let urls = Urls::new(context, &caller.region)?;
     let page = input.page(caller)?;
@@ -141,22 +145,22 @@ pub(super) async fn list_queues(
     Ok(context.backend.catalog.read(|catalog| {
         let queues = catalog.resources(&first, page.after());
         let names = queues.filter_map(|queue| Some(queue.key.as_ref()?.name.as_str()));
-        let url = |name: &str| urls.of(&caller.account, name);
-        list_queues::Output::new(&page, names, url)
+        let (queue_urls, next_token) = page.fill(names, |name| urls.of(&caller.account, name));
+        ListQueuesOutput { queue_urls, next_token }
     }))
 }
 
 pub(super) async fn list_dead_letter_source_queues(
     context: &Context<'_>,
-    input: list_dead_letter_source_queues::Input,
-) -> Result<list_dead_letter_source_queues::Output> {
+    input: ListDeadLetterSourceQueues,
+) -> Result<ListDeadLetterSourceQueuesOutput> {
     let (page, urls) = (input.page()?, Urls::new(context, &input.queue.region)?);
     current_queue(context, &input.queue).await?;
     let (target, queue) = (key_of(&input.queue), &input.queue);
     Ok(context.backend.catalog.read(|catalog| {
         let sources = catalog.dead_letter_sources(&target, page.after());
-        let url = |name: &str| urls.of(&queue.account, name);
-        list_dead_letter_source_queues::Output::new(&page, sources, url)
+        let (queue_urls, next_token) = page.fill(sources, |name| urls.of(&queue.account, name));
+        ListDeadLetterSourceQueuesOutput { queue_urls, next_token }
     }))
 }
 

@@ -4,11 +4,11 @@ use std::iter;
 use std::sync::Arc;
 
 use api_sqs::batch::{BatchOutput, DoneEntry, Entry, EntryId, Failed};
-use api_sqs::change_message_visibility::{self, Change};
 use api_sqs::queue_url::QueueRef;
 use api_sqs::receipt::ReceiptHandle;
 use api_sqs::{
-    Done, change_message_visibility_batch, delete_message, delete_message_batch, errors,
+    Change, ChangeMessageVisibility, ChangeMessageVisibilityBatch, DeleteMessage,
+    DeleteMessageBatch, Done, errors,
 };
 use api_wire::error;
 use node_core::routing::catalog::Partition;
@@ -21,10 +21,7 @@ use super::{Context, Result, ask_partition, current_queue, find_queue, unexpecte
 use crate::meters;
 use crate::view::QueueView;
 
-pub(super) async fn delete_message(
-    context: &Context<'_>,
-    input: delete_message::Input,
-) -> Result<Done> {
+pub(super) async fn delete_message(context: &Context<'_>, input: DeleteMessage) -> Result<Done> {
     let handle = match input.receipt {
         Ok(handle) => handle,
         // A missing queue takes precedence over this error.
@@ -46,8 +43,8 @@ fn note_deleted(context: &Context<'_>, queue: &QueueView, messages: usize) {
 
 pub(super) async fn delete_message_batch(
     context: &Context<'_>,
-    input: delete_message_batch::Input,
-) -> Result<delete_message_batch::Output> {
+    input: DeleteMessageBatch,
+) -> Result<BatchOutput<DoneEntry>> {
     batch(context, &input.queue, input.entries, |handle| (*handle, 0), delete_command).await
 }
 
@@ -57,7 +54,7 @@ fn delete_command(handles: Vec<&ReceiptHandle>) -> QueueOp {
 
 pub(super) async fn change_message_visibility(
     context: &Context<'_>,
-    input: change_message_visibility::Input,
+    input: ChangeMessageVisibility,
 ) -> Result<Done> {
     let change = match input.change {
         Ok(change) => change,
@@ -80,8 +77,8 @@ pub(super) fn entry(change: &Change) -> VisibilityEntry {
 
 pub(super) async fn change_message_visibility_batch(
     context: &Context<'_>,
-    input: change_message_visibility_batch::Input,
-) -> Result<change_message_visibility_batch::Output> {
+    input: ChangeMessageVisibilityBatch,
+) -> Result<BatchOutput<DoneEntry>> {
     let asked = |change: &Change| (change.receipt, change.visibility_timeout_seconds);
     batch(context, &input.queue, input.entries, asked, change_command).await
 }

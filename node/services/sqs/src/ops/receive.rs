@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use api_sqs::message_attributes::MessageAttribute;
 use api_sqs::receipt::ReceiptHandle;
-use api_sqs::{errors, receive_message};
+use api_sqs::{DeliveredMessage, ReceiveMessage, ReceiveMessageOutput, errors};
 use node_core::routing::catalog::Partition;
 use node_core::sealing::is_envelope;
 use prost::Message;
@@ -21,8 +21,8 @@ use crate::view::{Queue, QueueView};
 
 pub(super) async fn receive_message(
     context: &Context<'_>,
-    input: receive_message::Input,
-) -> Result<receive_message::Output> {
+    input: ReceiveMessage,
+) -> Result<ReceiveMessageOutput> {
     let queue = find_queue(context, &input.queue).await?;
     let seconds = |own: Option<u32>, queues_ms: u64| own.map_or(queues_ms, |s| u64::from(s) * 1000);
     let command = |queue: &QueueView, partition: &Partition| Receive {
@@ -62,7 +62,7 @@ pub(super) async fn receive_message(
             if let Some(handover) = context.head.extensions.get::<Handover>() {
                 handover.put(std::mem::take(&mut delivered), input.selection.clone());
             }
-            Ok(receive_message::Output::new(delivered, &input.selection))
+            Ok(ReceiveMessageOutput::new(delivered, &input.selection))
         }
         Answer::Rejected(outcome) if outcome == i32::from(Outcome::TooManyInFlight) => {
             Err(errors::too_many_in_flight())
@@ -89,15 +89,11 @@ fn dead_letters(context: &Context<'_>, queue: &QueueView, partition: &Partition)
     vec![target.partition(partition.group.0).group.0]
 }
 
-fn delivered(
-    queue: &QueueView,
-    group: GroupId,
-    message: Delivered,
-) -> Result<receive_message::Delivered> {
+fn delivered(queue: &QueueView, group: GroupId, message: Delivered) -> Result<DeliveredMessage> {
     let receipt = message.receipt.unwrap_or_default();
     // The sending node encoded the attributes. Treat undecodable ones as empty.
     let attributes = Attributes::decode(message.attributes).unwrap_or_default();
-    Ok(receive_message::Delivered {
+    Ok(DeliveredMessage {
         receipt: ReceiptHandle {
             group: group.0,
             sequence: receipt.sequence,

@@ -10,12 +10,11 @@
 
 use std::collections::BTreeMap;
 
-use api_sqs::batch::{Entry, Failed};
+use api_sqs::batch::{BatchOutput, Entry, Failed};
 use api_sqs::message::{PreparedMessage, SentBy};
 use api_sqs::queue_url::QueueRef;
-use api_sqs::send_message;
-use api_sqs::send_message_batch::{self, Sent};
 use api_sqs::sequence_number::SequenceNumber;
+use api_sqs::{SendMessage, SendMessageBatch, SendMessageBatchResultEntry, SendMessageOutput};
 use api_wire::error;
 use api_wire::types::MessageId;
 use bytes::Bytes;
@@ -41,8 +40,8 @@ const ATTEMPTS_MAX: usize = 2;
 #[warn(clippy::large_futures, reason = "each send copies these futures")]
 pub(super) async fn send_message(
     context: &Context<'_>,
-    input: send_message::Input,
-) -> Result<send_message::Output> {
+    input: SendMessage,
+) -> Result<SendMessageOutput> {
     let queue = find_queue(context, &input.queue).await?;
     let message = input.message.traced(context.call.trace.as_deref());
     let message = message.prepare(&queue.settings, SentBy::Single)?;
@@ -50,16 +49,16 @@ pub(super) async fn send_message(
     let mut added = put(context, &input.queue, &queue, vec![message]).await?;
     record(context, &queue, added.iter().zip([bytes]));
     let added = added.pop().ok_or_else(|| unexpected_reply(&"no message"))??;
-    Ok(send_message::Output::new(digests, added.id, added.sequence))
+    Ok(SendMessageOutput::new(digests, added.id, added.sequence))
 }
 
 pub(super) async fn send_message_batch(
     context: &Context<'_>,
-    input: send_message_batch::Input,
-) -> Result<send_message_batch::Output> {
+    input: SendMessageBatch,
+) -> Result<BatchOutput<SendMessageBatchResultEntry>> {
     let queue = find_queue(context, &input.queue).await?;
     let name = input.queue.clone();
-    let mut output = send_message_batch::Output::default();
+    let mut output = BatchOutput::default();
     let count = input.entries.len();
     output.successful.reserve(count);
     let (mut taken, mut messages) = (Vec::with_capacity(count), Vec::with_capacity(count));
@@ -79,7 +78,12 @@ pub(super) async fn send_message_batch(
     record(context, &queue, added.iter().zip(taken.iter().map(|(.., bytes)| *bytes)));
     for ((id, digests, _), added) in taken.into_iter().zip(added) {
         match added {
-            Ok(added) => output.successful.push(Sent::new(id, digests, added.id, added.sequence)),
+            Ok(added) => output.successful.push(SendMessageBatchResultEntry::new(
+                id,
+                digests,
+                added.id,
+                added.sequence,
+            )),
             Err(error) => output.failed.push(Failed::new(id, &error)),
         }
     }

@@ -2,7 +2,9 @@
 
 use api_sqs::queue_url::QueueRef;
 use api_sqs::tags::TAGS_MAX;
-use api_sqs::{Done, errors, list_queue_tags, tag_queue, untag_queue};
+use api_sqs::{
+    Done, ListQueueTagsInput, ListQueueTagsOutput, OnQueue, TagQueue, UntagQueue, errors,
+};
 use node_core::service::Taggable;
 
 use super::{Context, Result};
@@ -10,16 +12,16 @@ use crate::view::key_of;
 
 pub(super) async fn list_queue_tags(
     context: &Context<'_>,
-    input: list_queue_tags::Input,
-) -> Result<list_queue_tags::Output> {
-    Ok(list_queue_tags::Output { tags: taggable(&input.queue).list(context).await? })
+    input: OnQueue<ListQueueTagsInput>,
+) -> Result<ListQueueTagsOutput> {
+    Ok(ListQueueTagsOutput { tags: taggable(&input.queue).list(context).await? })
 }
 
-pub(super) async fn tag_queue(context: &Context<'_>, input: tag_queue::Input) -> Result<Done> {
+pub(super) async fn tag_queue(context: &Context<'_>, input: TagQueue) -> Result<Done> {
     taggable(&input.queue).tag(context, input.tags).await.map(|()| Done {})
 }
 
-pub(super) async fn untag_queue(context: &Context<'_>, input: untag_queue::Input) -> Result<Done> {
+pub(super) async fn untag_queue(context: &Context<'_>, input: UntagQueue) -> Result<Done> {
     taggable(&input.queue).untag(context, input.keys).await.map(|()| Done {})
 }
 

@@ -1,19 +1,17 @@
-//! `ReceiveMessage`.
-
-use std::collections::BTreeMap;
+//! Receiving messages, with the attributes that the receiver selects.
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use api_wire::protocol;
 use api_wire::sigv4::Caller;
 use api_wire::text::Text;
 use api_wire::types::MessageId;
+use api_wire::validation::FromRequest;
 use bytes::Bytes;
-use serde::{Deserialize, Serialize, Serializer};
 
+use crate::generated::{ReceiveMessageInput, ReceiveMessageOutput, ReceiveMessageResultEntry};
 use crate::md5::Md5Hex;
 use crate::message::check_id;
-use crate::message_attributes::{MessageAttribute, ValueOutput};
+use crate::message_attributes::{MessageAttribute, ReturnedAttributes};
 use crate::queue_url::QueueRef;
 use crate::receipt::ReceiptHandle;
 use crate::sequence_number::SequenceNumber;
@@ -21,7 +19,7 @@ use crate::wire;
 
 /// The parameters of a receive.
 #[derive(Debug)]
-pub struct Input {
+pub struct ReceiveMessage {
     pub queue: QueueRef,
     /// At most this many messages, 1 to 10.
     pub messages_max: u32,
@@ -35,39 +33,26 @@ pub struct Input {
     pub selection: Selection,
 }
 
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "PascalCase")]
-pub struct Wire {
-    queue_url: Option<String>,
-    attribute_names: Option<Vec<String>>,
-    message_system_attribute_names: Option<Vec<String>>,
-    message_attribute_names: Option<Vec<String>>,
-    max_number_of_messages: Option<wire::Integer>,
-    visibility_timeout: Option<wire::Integer>,
-    wait_time_seconds: Option<wire::Integer>,
-    receive_request_attempt_id: Option<String>,
-}
+impl FromRequest for ReceiveMessage {
+    type Request = ReceiveMessageInput;
 
-impl protocol::Input for Input {
-    type Wire = Wire;
-
-    fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
+    fn parse(request: Self::Request, caller: &Caller) -> Result<Self, ApiError> {
         let messages_max = wire::ranged(
-            wire.max_number_of_messages,
+            request.max_number_of_messages,
             "MaxNumberOfMessages",
             1,
             10,
             "Must be between 1 and 10, if provided.",
         )?;
         let visibility = wire::ranged(
-            wire.visibility_timeout,
+            request.visibility_timeout,
             "VisibilityTimeout",
             0,
             43_200,
             "Must be between 0 and 43200, if provided.",
         )?;
         let wait = wire::ranged(
-            wire.wait_time_seconds,
+            request.wait_time_seconds,
             "WaitTimeSeconds",
             0,
             20,
@@ -75,28 +60,28 @@ impl protocol::Input for Input {
         )?;
         // The older name of the list and the newer one are both honoured.
         let system_names =
-            wire.attribute_names.into_iter().chain(wire.message_system_attribute_names);
-        Ok(Input {
-            queue: wire::queue(wire.queue_url, caller)?,
+            request.attribute_names.into_iter().chain(request.message_system_attribute_names);
+        Ok(Self {
+            queue: wire::queue(request.queue_url, caller)?,
             messages_max: messages_max.unwrap_or(1),
             visibility_timeout_seconds: visibility,
             wait_seconds: wait,
-            attempt_id: check_id(wire.receive_request_attempt_id, "ReceiveRequestAttemptId")?,
+            attempt_id: check_id(request.receive_request_attempt_id, "ReceiveRequestAttemptId")?,
             selection: Selection {
                 system: select_system(system_names.flatten()),
-                message: wire.message_attribute_names.unwrap_or_default(),
+                message: request.message_attribute_names.unwrap_or_default(),
             },
         })
     }
 
-    fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+    fn arn<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
         Some(self.queue.arn())
     }
 }
 
 /// One delivery of one message, as the node has it.
 #[derive(Clone, Debug)]
-pub struct Delivered {
+pub struct DeliveredMessage {
     /// The delivery's receipt handle.
     pub receipt: ReceiptHandle,
     /// The message's id.
@@ -125,7 +110,7 @@ pub struct Delivered {
     pub sequence_number: Option<SequenceNumber>,
 }
 
-type SystemAttribute = (&'static str, fn(&Delivered) -> Option<String>);
+type SystemAttribute = (&'static str, fn(&DeliveredMessage) -> Option<String>);
 
 /// The system attributes and where they come from.
 static SYSTEM_ATTRIBUTES: [SystemAttribute; 9] = [
@@ -175,51 +160,27 @@ impl Selection {
     }
 }
 
-/// The messages; no member at all if there are none.
-#[derive(Debug, Serialize)]
-pub struct Output {
-    #[serde(rename = "Messages", skip_serializing_if = "Vec::is_empty")]
-    messages: Vec<Message>,
-}
-
-impl Output {
+impl ReceiveMessageOutput {
     /// Builds the output with the attributes that the receiver requested.
-    pub fn new(delivered: Vec<Delivered>, selection: &Selection) -> Output {
-        Output {
+    pub fn new(delivered: Vec<DeliveredMessage>, selection: &Selection) -> Self {
+        Self {
             messages: delivered
                 .into_iter()
-                .map(|message| Message::new(message, selection))
+                .map(|message| ReceiveMessageResultEntry::new(message, selection))
                 .collect(),
         }
     }
 }
 
-/// A message in a response.
-#[derive(Debug, Serialize)]
-#[serde(rename_all = "PascalCase")]
-struct Message {
-    message_id: MessageId,
-    receipt_handle: ReceiptHandle,
-    #[serde(rename = "MD5OfBody")]
-    md5_of_body: Md5Hex,
-    body: Text,
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    attributes: BTreeMap<&'static str, String>,
-    #[serde(rename = "MD5OfMessageAttributes", skip_serializing_if = "Option::is_none")]
-    md5_of_message_attributes: Option<Md5Hex>,
-    #[serde(skip_serializing_if = "Vec::is_empty", serialize_with = "as_map")]
-    message_attributes: Vec<MessageAttribute>,
-}
-
-impl Message {
-    fn new(mut message: Delivered, selection: &Selection) -> Message {
+impl ReceiveMessageResultEntry {
+    fn new(mut message: DeliveredMessage, selection: &Selection) -> Self {
         let mut chosen = std::mem::take(&mut message.attributes);
         chosen.retain(|attribute| selection.wants(&attribute.name));
         let rows = SYSTEM_ATTRIBUTES
             .iter()
             .enumerate()
             .filter(|(row, _)| selection.system & (1 << row) != 0);
-        Message {
+        Self {
             message_id: message.message_id,
             receipt_handle: message.receipt,
             md5_of_body: Md5Hex::of_body(&message.body),
@@ -230,16 +191,7 @@ impl Message {
             // The digest covers only returned attributes, because the receiver can verify only
             // those.
             md5_of_message_attributes: Md5Hex::of_attributes(chosen.iter()),
-            message_attributes: chosen,
+            message_attributes: ReturnedAttributes(chosen),
         }
     }
-}
-
-fn as_map<S: Serializer>(
-    attributes: &[MessageAttribute],
-    serializer: S,
-) -> Result<S::Ok, S::Error> {
-    serializer.collect_map(
-        attributes.iter().map(|attribute| (&attribute.name, ValueOutput::of(attribute))),
-    )
 }
